@@ -2,6 +2,7 @@ package io.balsa.compare;
 
 import io.balsa.compare.build.BenchmarkCode;
 import io.balsa.compare.build.BuildDigest;
+import io.balsa.compare.build.DataFiles;
 import io.balsa.compare.build.Edits;
 import io.balsa.compare.build.SameBytes;
 import io.balsa.compare.comparison.Comparison;
@@ -141,7 +142,8 @@ public final class SideBySide {
             final Kind kind, final String words, final Arm armA, final Arm armB, final List<String> remarks)
             throws IOException, InterruptedException {
         final String what = armB.label() + " against " + armA.label();
-        final String builds = BuildDigest.of(armA.jar()) + "\n" + BuildDigest.of(armB.jar()) + "\n";
+        final String builds =
+                BuildDigest.of(armA.jar()) + "\n" + BuildDigest.of(armB.jar()) + "\n" + DataFiles.digest(armA, armB);
         if (resumes) {
             final ComparisonDirectory earlier = ComparisonDirectory.latest(comparisons, builds, plan.settings())
                     .orElseThrow(() -> new IOException("nothing to resume: these two builds were never compared with"

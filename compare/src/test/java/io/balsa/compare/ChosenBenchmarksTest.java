@@ -31,7 +31,7 @@ class ChosenBenchmarksTest {
     private static final String BENCH = "src/demo/Bench.java";
     private static final Map<String, String> FILES = Map.of(
             ".gitignore",
-            "build",
+            "build\nlocal.txt",
             "README.md",
             "one",
             "spec.md",
@@ -58,14 +58,28 @@ class ChosenBenchmarksTest {
                 final long due = System.nanoTime() + 3_000_000_000L;
                 long append() { return System.nanoTime() > due ? Disk.flush() : 0; }
             }
-            class Disk { static long flush() { return 55; } }""",
+            class Disk { static long flush() { return new Cache().size() + new Buffer().size() + 55; } }
+            class Store { long size() { return 0; } }
+            class Cache extends Store { long size() { return 66; } }
+            class Buffer extends Store { /* empty */ }
+            class Hidden { static long value() { return 77; } }
+            class Worker implements Runnable { volatile long sum; public void run() { while (true) { sum += 88; java.util.concurrent.locks.LockSupport.parkNanos(1_000_000); } } }""",
             BENCH,
             """
             package demo;
             import org.openjdk.jmh.annotations.*;
             public class Bench {
                 @State(Scope.Thread) public static class Sized { @Param({"1", "2"}) int size; }
-                @State(Scope.Thread) public static class Opened { Shape shape = new Square(); @Setup public void open() { Library.open(); } }
+                @State(Scope.Thread) public static class Opened { Shape shape = new Square(); @Setup public void open() throws Exception {
+                    Library.open();
+                    java.lang.invoke.MethodHandles.lookup().defineHiddenClass(Bench.class.getResourceAsStream("Hidden.class").readAllBytes(), true, java.lang.invoke.MethodHandles.Lookup.ClassOption.STRONG);
+                    Worker work = new Worker();
+                    Thread worker = new Thread(work);
+                    worker.setDaemon(true);
+                    worker.start();
+                    while (work.sum == 0) { Thread.yield(); }
+                    if (new java.io.File("local.txt").exists()) { Library.large(); }
+                } }
                 @State(Scope.Thread) public static class Logged { Log log = new Log(); }
                 @Benchmark public Object first() { Library.shared(); return Library.first(); }
                 @Benchmark public long second(Sized state) { return Library.shared() + Library.second(state.size); }
@@ -145,7 +159,10 @@ class ChosenBenchmarksTest {
             a shared method      | src/demo/Library.java | return 11       | return 12                   | first second{size=1} second{size=2}
             one parameter        | src/demo/Library.java | return 22       | return 23                   | second{size=2}
             a setup              | src/demo/Library.java | return 44       | return 45                   | area
-            a late flush         | src/demo/Library.java | return 55       | return 56                   | append
+            a late flush         | src/demo/Library.java | + 55            | + 56                        | append
+            a late new override  | src/demo/Library.java | /* empty */     | long size() { return 1; }   | append
+            a late lost override | src/demo/Library.java | long size() { return 66; } | ''               | append
+            a hidden class       | src/demo/Library.java | return 77       | return 78                   | area
             a new override       | src/demo/Library.java | /* nothing */   | long area() { return 2; }   | area
             a new field          | src/demo/Library.java | /* nothing */   | long side;                  | area
             a constant           | src/demo/Library.java | SIZE = 64       | SIZE = 65                   | area first second{size=1} second{size=2}
@@ -186,6 +203,45 @@ class ChosenBenchmarksTest {
         versus("--list", "--new-benchmarks");
 
         assertThat(output).contains("Bench.child\tit starts a process", "Bench.fails\tits trial run failed");
+    }
+
+    @Thorough
+    @Test
+    void shouldCountALoopThatAThreadEntersDuringTheSetup() throws Exception {
+        edit(LIBRARY, "sum += 88", "sum += 89");
+
+        versus("--list");
+
+        assertThat(output).contains("Bench.area\tit calls demo.Worker.run()").doesNotContain("not measured");
+    }
+
+    @Thorough
+    @Test
+    void shouldRunTheTrialsAgainWhenAnIgnoredFileAppears() throws Exception {
+        edit(LIBRARY, "return 22", "return 23");
+        versus("--list");
+        assertThat(listed()).isEqualTo("second{size=2}");
+
+        project.write("local.txt", "");
+        try {
+            versus("--list");
+        } finally {
+            Files.delete(folder.resolve("local.txt"));
+        }
+
+        assertThat(listed()).as(output).isEqualTo("area second{size=2}");
+    }
+
+    @Thorough
+    @Test
+    void shouldNotResumeWhenAFileOfDataHasChanged() throws Exception {
+        edit("README.md", "one", "two");
+        assertThat(versus()).isZero();
+        edit("input.csv", "one", "two");
+
+        assertThat(versus("--resume")).isEqualTo(Standing.INVALID.exitCode());
+
+        assertThat(output).contains("nothing to resume");
     }
 
     @Slow

@@ -71,12 +71,7 @@ public final class BuildDigest {
         if (Files.isDirectory(element)) {
             try (Stream<Path> walk = Files.walk(element)) {
                 for (final Path file : walk.filter(Files::isRegularFile).toList()) {
-                    try (CheckedInputStream bytes = new CheckedInputStream(Files.newInputStream(file), new CRC32())) {
-                        bytes.transferTo(OutputStream.nullOutputStream());
-                        files.put(
-                                element.relativize(file).toString().replace(File.separatorChar, '/'),
-                                bytes.getChecksum().getValue());
-                    }
+                    files.put(element.relativize(file).toString().replace(File.separatorChar, '/'), checksum(file));
                 }
             }
         } else {
@@ -87,6 +82,13 @@ public final class BuildDigest {
             }
         }
         return files;
+    }
+
+    static long checksum(final Path file) throws IOException {
+        try (CheckedInputStream bytes = new CheckedInputStream(Files.newInputStream(file), new CRC32())) {
+            bytes.transferTo(OutputStream.nullOutputStream());
+            return bytes.getChecksum().getValue();
+        }
     }
 
     private static String hash(final String text) {

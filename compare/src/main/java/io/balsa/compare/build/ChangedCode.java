@@ -5,6 +5,7 @@ import io.balsa.compare.environment.Environment;
 import io.balsa.compare.fork.Arm;
 import io.balsa.compare.fork.BenchmarkModule;
 import io.balsa.compare.fork.ClassLog.Load;
+import io.balsa.compare.fork.ForkPlan;
 import io.balsa.compare.platform.Names;
 import java.io.File;
 import java.io.IOException;
@@ -190,7 +191,7 @@ public final class ChangedCode {
     }
 
     /** Returns the differences that can affect any benchmark, each as the end of a sentence. */
-    public List<String> unknowns() throws IOException {
+    public List<String> unknowns(final List<ForkPlan> benchmarks) throws IOException {
         final List<String> causes = new ArrayList<>();
         if (!armA.javaHome().equals(armB.javaHome())) {
             causes.add("the JDKs differ");
@@ -205,7 +206,7 @@ public final class ChangedCode {
         if (!resources.isEmpty()) {
             causes.add("these resources differ: " + Names.few(resources));
         }
-        final List<String> data = data();
+        final List<String> data = data(benchmarks);
         if (!data.isEmpty()) {
             causes.add("these files differ: " + Names.few(data));
         }
@@ -215,17 +216,24 @@ public final class ChangedCode {
         return causes;
     }
 
-    private List<String> data() throws IOException {
-        final List<String> files =
-                DataFiles.differences(armA.site().root(), armB.site().root());
-        final Set<String> texts = new HashSet<>();
+    private List<String> data(final List<ForkPlan> benchmarks) throws IOException {
+        final List<String> files = DataFiles.differences(armA, armB);
+        final List<String> whole = new ArrayList<>();
+        benchmarks.forEach(plan -> whole.addAll(plan.parameters().values()));
         if (!files.isEmpty()) {
             try (ClassFiles young = new ClassFiles(BenchmarkModule.of(armB.jar()))) {
                 for (final String file : now.compiled.sums().keySet()) {
-                    texts.addAll(now.packaged.has(file) ? young.literals(file) : List.of());
+                    whole.addAll(
+                            now.packaged.has(file) && !file.endsWith("_jmhTest.class")
+                                    ? young.literals(file)
+                                    : List.of());
                 }
             }
         }
+        // The compiler joins the parts of a concatenation with these two characters.
+        final Set<String> texts = whole.stream()
+                .flatMap(text -> Stream.of(text.split("[\1\2]", -1)))
+                .collect(Collectors.toSet());
         return files.stream()
                 .filter(file -> DataFiles.isData(file) || texts.stream().anyMatch(text -> DataFiles.names(text, file)))
                 .toList();

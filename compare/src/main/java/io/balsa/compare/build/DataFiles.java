@@ -1,5 +1,6 @@
 package io.balsa.compare.build;
 
+import io.balsa.compare.fork.Arm;
 import io.balsa.compare.platform.FileTree;
 import java.io.File;
 import java.io.IOException;
@@ -17,16 +18,61 @@ import java.util.stream.Stream;
  * <p>Sources, pages, hidden files and the output of build tools differ in most changes, and few benchmarks read them. So they count only if a
  * text in the project's code names the file or its folder. All other files always count.
  */
-final class DataFiles {
+public final class DataFiles {
     private DataFiles() {}
 
-    /** Returns the files that differ, or that only one folder has. Classes and jars belong to the class path. */
-    static List<String> differences(final Path one, final Path other) throws IOException {
+    /** Returns the files that differ, or that only one build has. It leaves out classes, and the jars from which the class paths were copied. */
+    static List<String> differences(final Arm then, final Arm now) throws IOException {
         final List<String> found = new ArrayList<>();
-        if (!one.equals(other)) {
-            compare(one, other, Path.of(""), found);
+        if (!then.site().root().equals(now.site().root())) {
+            compare(then.site().root(), now.site().root(), Path.of(""), found);
+        }
+        for (final Arm arm : List.of(then, now)) {
+            for (final String origin : BuildStore.origins(arm.jar()).values()) {
+                found.removeIf(file -> Path.of(origin).endsWith(file));
+            }
         }
         return found;
+    }
+
+    /** Returns a line for each file of data that differs, with its content in the new build. */
+    public static String digest(final Arm then, final Arm now) throws IOException {
+        final StringBuilder lines = new StringBuilder();
+        for (final String file : differences(then, now)) {
+            final Path path = now.site().root().resolve(file);
+            if (isData(file)) {
+                lines.append(file)
+                        .append(' ')
+                        .append(Files.isRegularFile(path) ? BuildDigest.checksum(path) : -1)
+                        .append('\n');
+            }
+        }
+        return lines.toString();
+    }
+
+    /**
+     * Returns the name, length and time of each file that a build gets, apart from hidden folders and output. An untracked file can change
+     * what a kept build does.
+     */
+    public static List<String> stamps(final Arm arm) throws IOException {
+        final List<String> stamps = new ArrayList<>();
+        if (!arm.site().modules().isEmpty()) {
+            stamp(arm.site().root(), Path.of(""), stamps);
+        }
+        return stamps;
+    }
+
+    private static void stamp(final Path root, final Path name, final List<String> stamps) throws IOException {
+        for (final Path child : new TreeSet<>(FileTree.list(root.resolve(name)))) {
+            final Path own = root.relativize(child);
+            if (Files.isRegularFile(child)) {
+                stamps.add(own + " " + Files.size(child) + " " + Files.getLastModifiedTime(child));
+            } else if (FileTree.isFolder(child)
+                    && !child.getFileName().toString().startsWith(".")
+                    && !SourceFiles.isInOutput(own.toString().replace(File.separatorChar, '/'))) {
+                stamp(root, own, stamps);
+            }
+        }
     }
 
     private static void compare(final Path one, final Path other, final Path name, final List<String> found)
@@ -39,7 +85,7 @@ final class DataFiles {
         }
         for (final Path child : children) {
             final String text = child.toString().replace(File.separatorChar, '/');
-            if (child.endsWith(Workplace.NAME) || text.matches(".*\\.(class|jar)")) {
+            if (child.endsWith(Workplace.NAME) || text.endsWith(".class")) {
                 continue;
             }
             compare(one, other, child, found);
@@ -57,12 +103,13 @@ final class DataFiles {
         return Edits.mayBeData(file) && !SourceFiles.isInOutput(file);
     }
 
-    /** Returns whether a text is the end of a file's path, or a folder of it. */
+    /** Returns whether a text is the end of a file's path, or a folder of it. One word is too common to stand for a package or for output. */
     static boolean names(final String text, final String file) {
         final String path = "/" + text.replaceAll("^(\\.{0,2}/)+|/+$", "");
-        final boolean isFolder = path.lastIndexOf('/') > 0
-                ? ("/" + file).contains(path + "/")
-                : ("/" + file).startsWith(path + "/") && !SourceFiles.isInOutput(file);
+        final boolean isFolder =
+                path.lastIndexOf('/') > 0 || !(SourceFiles.isInOutput(file) || ("/" + file).contains("/src/"))
+                        ? ("/" + file).contains(path + "/")
+                        : path.equals("/src");
         return isFolder || ("/" + file).endsWith(path);
     }
 }

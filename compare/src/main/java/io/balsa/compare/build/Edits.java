@@ -20,6 +20,10 @@ public record Edits(List<String> files, Function<String, Kind> kinds, boolean al
     private static final Pattern TOKEN = Pattern.compile(
             "(?s)(\"\"\".*?\"\"\"|\"(?:[^\"\\\\\\n]++|\\\\.)*+\"|'(?:[^'\\\\]|\\\\.)')|(?:\\s++|//[^\\n]*+|/\\*.*?\\*/)++");
 
+    /** Matches hidden files, sources, and pages in their usual places. Elsewhere, Markdown may well be the input of a benchmark. */
+    private static final Pattern NO_DATA = Pattern.compile("(.*/)?\\..*|.*\\.(java|kt|scala)|[^/]*\\.(md|adoc)"
+            + "|(.*/)?(README|LICEN[CS]E|NOTICE|CHANGELOG)(\\.\\w+)?|(.*/)?docs?/.*\\.(md|adoc|html|svg|png|jpg)");
+
     /** What has happened to a source file. */
     public enum Kind {
         /** The file is new, or its code differs. */
@@ -46,8 +50,7 @@ public record Edits(List<String> files, Function<String, Kind> kinds, boolean al
     }
 
     static boolean mayBeData(final String file) {
-        return !file.matches(
-                "\\..*|.*\\.(java|kt|scala|md|adoc)|(.*/)?(README|LICEN[CS]E|NOTICE|CHANGELOG)(\\.\\w+)?|docs/.*");
+        return !NO_DATA.matcher(file).matches();
     }
 
     static boolean hasSameCode(final String one, final String other) {

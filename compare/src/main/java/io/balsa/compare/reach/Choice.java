@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /** Chooses the benchmarks that a change can affect. A benchmark is left out only if its trace is complete, and shows no changed code. */
 final class Choice {
@@ -61,12 +60,9 @@ final class Choice {
         return traces.getOrDefault(benchmark, Trace.EMPTY);
     }
 
-    /** Returns the edited methods that no benchmark has called. */
-    List<String> uncalledEdits() {
-        return change.edited().stream()
-                .filter(method -> traces.values().stream()
-                        .noneMatch(trace -> trace.rates().containsKey(method)))
-                .toList();
+    /** Returns whether no benchmark has called a method while its clock ran. */
+    boolean isNeverTimed(final String method) {
+        return traces.values().stream().noneMatch(trace -> trace.rates().getOrDefault(method, 0.0) > 0);
     }
 
     /** Returns the choice among the candidates of a request, and what it leaves unmeasured. */
@@ -109,7 +105,7 @@ final class Choice {
     }
 
     private List<String> names(final Predicate<String> wanted) {
-        return Stream.concat(change.edited().stream(), change.added().stream())
+        return change.methods()
                 .filter(method -> !change.unlisted().contains(Methods.owner(method)))
                 .filter(wanted)
                 .map(Methods::display)

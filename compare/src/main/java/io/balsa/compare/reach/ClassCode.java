@@ -101,6 +101,15 @@ record ClassCode(Set<ByteBuffer> outlines, Map<String, Set<List<ByteBuffer>>> me
                 }
 
                 @Override
+                public AnnotationVisitor visitParameterAnnotation(
+                        final int parameter, final String type, final boolean isVisible) {
+                    return isVisible
+                            ? outline.visitMethod(access, name, descriptor, null, null)
+                                    .visitParameterAnnotation(parameter, type, true)
+                            : super.visitParameterAnnotation(parameter, type, false);
+                }
+
+                @Override
                 public void visitInvokeDynamicInsn(
                         final String called, final String type, final Handle bootstrap, final Object... arguments) {
                     super.visitInvokeDynamicInsn(

@@ -2,6 +2,7 @@ package io.balsa.compare.reach;
 
 import io.balsa.compare.build.ChangedCode;
 import io.balsa.compare.build.ChangedCode.ChangedClass;
+import io.balsa.compare.fork.ForkPlan;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -29,7 +30,7 @@ record CodeChange(
         Set<String> strays,
         Set<String> unlisted,
         List<String> unknowns) {
-    static CodeChange of(final ChangedCode builds) throws IOException {
+    static CodeChange of(final ChangedCode builds, final List<ForkPlan> benchmarks) throws IOException {
         final CodeChange change = new CodeChange(
                 new LinkedHashSet<>(),
                 new LinkedHashSet<>(),
@@ -37,7 +38,7 @@ record CodeChange(
                 new LinkedHashSet<>(),
                 new LinkedHashSet<>(),
                 new HashSet<>(),
-                builds.unknowns());
+                builds.unknowns(benchmarks));
         for (final ChangedClass one : builds.changedClasses()) {
             change.add(one);
         }

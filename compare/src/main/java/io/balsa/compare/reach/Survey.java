@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Runs the trials that a change needs, and returns the scope of its comparison.
@@ -33,7 +34,8 @@ public final class Survey {
     public static Scope of(
             final Arm then, final Arm now, final Edits edits, final Request request, final TrialRuns trials)
             throws IOException, InterruptedException {
-        return new Survey(trials, request).run(then, now, CodeChange.of(ChangedCode.between(then, now, edits)));
+        return new Survey(trials, request)
+                .run(then, now, CodeChange.of(ChangedCode.between(then, now, edits), request.candidates()));
     }
 
     private Scope run(final Arm then, final Arm now, final CodeChange change) throws IOException, InterruptedException {
@@ -49,21 +51,28 @@ public final class Survey {
                     TrialRuns.Length.SHORT,
                     key -> !change.strays().isEmpty() || classes.stream().anyMatch(traceOf(key)::loads));
         }
-        // A short run can miss a method that runs once in many operations, such as a flush.
-        final List<String> uncalled = choice.uncalledEdits();
-        final Set<String> chosen = choice.scope(request).chosen().keySet();
-        if (!uncalled.isEmpty() && chosen.size() < request.candidates().size()) {
-            final Set<String> near;
-            try (ClassFiles files = new ClassFiles(BenchmarkModule.of(then.jar()))) {
-                near = Callers.in(files).of(uncalled);
-            }
-            trace(
-                    then,
-                    TrialRuns.Length.LONG,
-                    key -> !chosen.contains(key)
-                            && !Collections.disjoint(near, traceOf(key).rates().keySet()));
-        }
+        traceLonger(then, Stream.concat(change.edited().stream(), change.removed().stream()), choice);
+        traceLonger(now, change.added().stream(), choice);
         return choice.scope(request);
+    }
+
+    /** A short run can miss a method that runs once in many operations, such as a flush. */
+    private void traceLonger(final Arm arm, final Stream<String> changed, final Choice choice)
+            throws IOException, InterruptedException {
+        final List<String> untimed = changed.filter(choice::isNeverTimed).toList();
+        final Set<String> chosen = choice.scope(request).chosen().keySet();
+        if (untimed.isEmpty() || chosen.size() == request.candidates().size()) {
+            return;
+        }
+        final Set<String> near;
+        try (ClassFiles files = new ClassFiles(BenchmarkModule.of(arm.jar()))) {
+            near = Callers.in(files).of(untimed);
+        }
+        trace(
+                arm,
+                TrialRuns.Length.LONG,
+                key -> !chosen.contains(key)
+                        && !Collections.disjoint(near, traceOf(key).rates().keySet()));
     }
 
     private Trace traceOf(final String key) {

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassVisitor;
 import org.objectweb.asm.ClassWriter;
+import org.objectweb.asm.Label;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
@@ -105,12 +106,12 @@ public final class Tracer implements ClassFileTransformer {
         final Set<String> opaque = new HashSet<>(refused);
         boolean startsProcesses = false;
         for (final Class<?> type : loaded) {
-            final String name = Type.getInternalName(type);
+            // A hidden class passes no transformer, and has its address after a slash.
+            final String name = type.getName().replaceFirst("/.*", "").replace('.', '/');
             startsProcesses |= name.equals("java/lang/ProcessImpl");
             if (!type.isArray()
-                    && !type.isHidden()
                     && type != Calls.class
-                    && !traced.contains(name)
+                    && (type.isHidden() || !traced.contains(name))
                     && isOfBuild(type.getModule(), type.getClassLoader(), type.getProtectionDomain())) {
                 opaque.add(name);
             }
@@ -127,7 +128,7 @@ public final class Tracer implements ClassFileTransformer {
         return new Trace(rates, Set.copyOf(traced), opaque, startsProcesses ? Trace.STARTS_PROCESS : "");
     }
 
-    /** Adds a call at the start of each method. It changes no local variable and no branch, so the stack map frames stay valid. */
+    /** Counts the start of each method, and each round of its loops, because a thread may enter its loop during the setup. That changes no local variable and no branch, so the stack map frames stay valid. */
     private final class Counting extends ClassVisitor {
         private final String owner;
 
@@ -145,15 +146,37 @@ public final class Tracer implements ClassFileTransformer {
                 final String[] exceptions) {
             final boolean isLoop = name.endsWith("_jmhStub");
             return new MethodVisitor(Opcodes.ASM9, super.visitMethod(access, name, descriptor, signature, exceptions)) {
+                private final Set<Label> passed = new HashSet<>();
+                private int id;
+
                 @Override
                 public void visitCode() {
                     super.visitCode();
                     if (isLoop) {
                         visitMethodInsn(Opcodes.INVOKESTATIC, CALLS, "enterLoop", "()V", false);
                     } else {
-                        visitLdcInsn(register(Methods.key(owner, name, descriptor)));
-                        visitMethodInsn(Opcodes.INVOKESTATIC, CALLS, "count", "(I)V", false);
+                        id = register(Methods.key(owner, name, descriptor));
+                        count();
                     }
+                }
+
+                private void count() {
+                    visitLdcInsn(id);
+                    visitMethodInsn(Opcodes.INVOKESTATIC, CALLS, "count", "(I)V", false);
+                }
+
+                @Override
+                public void visitLabel(final Label label) {
+                    passed.add(label);
+                    super.visitLabel(label);
+                }
+
+                @Override
+                public void visitJumpInsn(final int opcode, final Label target) {
+                    if (!isLoop && passed.contains(target)) {
+                        count();
+                    }
+                    super.visitJumpInsn(opcode, target);
                 }
 
                 @Override
@@ -166,7 +189,7 @@ public final class Tracer implements ClassFileTransformer {
 
                 @Override
                 public void visitMaxs(final int stack, final int locals) {
-                    super.visitMaxs(Math.max(1, stack), locals);
+                    super.visitMaxs(stack + 1, locals);
                 }
             };
         }

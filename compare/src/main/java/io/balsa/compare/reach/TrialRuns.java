@@ -1,6 +1,7 @@
 package io.balsa.compare.reach;
 
 import io.balsa.compare.build.BuildStore;
+import io.balsa.compare.build.DataFiles;
 import io.balsa.compare.fork.Arm;
 import io.balsa.compare.fork.ForkHelpers;
 import io.balsa.compare.fork.ForkPlan;
@@ -119,10 +120,12 @@ public final class TrialRuns {
         private final Arm arm;
         private final Length length;
         private final Path kept;
+        private final List<String> files;
 
         Batch(final Arm arm, final Length length) throws IOException {
             this.arm = arm;
             this.length = length;
+            files = DataFiles.stamps(arm);
             final Optional<Path> ofBuild = BuildStore.folderOf(arm.jar());
             kept = Files.createDirectories(
                     ofBuild.isPresent()
@@ -131,7 +134,12 @@ public final class TrialRuns {
         }
 
         private Path fileOf(final ForkPlan plan) {
-            final String run = List.of(length.applyTo(plan), arm.javaHome(), arm.jvmArguments(), arm.addedArguments())
+            final String run = List.of(
+                            length.applyTo(plan),
+                            arm.javaHome(),
+                            arm.jvmArguments(),
+                            arm.addedArguments(),
+                            files.hashCode())
                     .toString();
             return kept.resolve(UUID.nameUUIDFromBytes(run.getBytes(StandardCharsets.UTF_8)) + ".gz");
         }

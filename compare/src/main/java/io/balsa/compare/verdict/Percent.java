@@ -54,8 +54,11 @@ public final class Percent {
     public static String unsigned(final double logRatio) {
         return isLarge(logRatio)
                 ? factor(logRatio)
-                : String.format(Locale.ROOT, "%.1f%%", Estimate.percent(logRatio))
-                        .replace(".0%", "%");
+                : String.format(
+                                Locale.ROOT,
+                                Math.abs(Estimate.percent(logRatio)) < 0.05 ? "%.3f%%" : "%.1f%%",
+                                Estimate.percent(logRatio))
+                        .replaceFirst("\\.0+%|(\\.\\d*[1-9])0+%", "$1%");
     }
 
     /** Returns a share: {@code 12%}. */

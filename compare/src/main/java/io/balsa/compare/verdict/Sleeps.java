@@ -2,7 +2,6 @@ package io.balsa.compare.verdict;
 
 import io.balsa.compare.fork.ForkRecord;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
@@ -62,10 +61,8 @@ public final class Sleeps {
     }
 
     private static String reason(final ForkPairs pairs) {
-        return String.format(
-                Locale.ROOT,
-                "the benchmark did not sleep before, but now sleeps %.3g times per 1,000 operations",
-                1_000 * perOperation(pairs.armB()));
+        return "the benchmark did not sleep before, but now sleeps "
+                + JmhScore.digits(1_000 * perOperation(pairs.armB())) + " times per 1,000 operations";
     }
 
     private static double perOperation(final List<ForkRecord> forks) {

@@ -35,6 +35,7 @@ class CodeChangeTest {
             an override    | void a() {}                                      | void a() {} public String toString() { return ""; } | '' | L.toString() | ''
             a field        | void a() {}                                      | long padding; void a() {}                       | '' | '' | L
             an annotation  | void a() {}                                      | @Deprecated void a() {}                         | L.a() | '' | L
+            a parameter    | void a(int i) {}                                 | void a(@Deprecated int i) {}                    | '' | '' | L
             a constant     | static final int N = 1; int a() { return N; }    | static final int N = 2; int a() { return N; }   | L.a() | '' | L
             a static field | static int n = 1;                                | static int n = 2;                               | L.<clinit>() | '' | ''
             a text         | String a(int i) { return "a" + i; }              | String a(int i) { return "b" + i; }             | L.a(int) | '' | ''
@@ -106,7 +107,7 @@ class CodeChangeTest {
     }
 
     private static CodeChange between(final Arm then, final Arm now) throws IOException {
-        return CodeChange.of(ChangedCode.between(then, now, Edits.UNKNOWN));
+        return CodeChange.of(ChangedCode.between(then, now, Edits.UNKNOWN), List.of());
     }
 
     private static String names(final Collection<String> methods) {

@@ -35,4 +35,10 @@ class PercentTest {
         assertThat(Percent.interval(new Estimate(0, Math.log(low), Math.log(high), 0.99, 1, 4), isRate))
                 .isEqualTo(expected);
     }
+
+    @ParameterizedTest
+    @CsvSource({"0, 0%", "0.01, 0.01%", "2.5, 2.5%", "10, 10%"})
+    void shouldShowAMarginWithTheDigitsThatItNeeds(final double percent, final String text) {
+        assertThat(Percent.unsigned(Math.log1p(percent / 100))).isEqualTo(text);
+    }
 }

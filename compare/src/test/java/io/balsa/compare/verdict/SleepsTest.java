@@ -48,7 +48,7 @@ class SleepsTest {
 
     @Test
     void shouldRemarkWhenOneOperationInTenThousandSleeps() {
-        assertThat(remarks(0.0, 1e-4)).singleElement().asString().contains("now sleeps 0.100 times");
+        assertThat(remarks(0.0, 1e-4)).singleElement().asString().contains("now sleeps 0.1000 times");
     }
 
     @Test

@@ -38,13 +38,19 @@ public final class HistoryTables {
             final Point point = history.points().get(i);
             final Double spread = point.figure().spread();
             final Change change = history.changeAt(i);
+            // The bytes of JMH itself grow with the time of an operation. Only a comparison can tell them from a
+            // change.
+            final boolean isBytes =
+                    history.key().unit().equals("B/op") && history.key().profile() == null;
             table.row(
                     commit(point.record()),
                     day(point.record().committedAt()),
                     digits(point.figure().value()),
                     spread == null ? NONE : "±" + digits(spread),
                     Integer.toString(point.figure().n()),
-                    i == 0 || !point.isJoined() ? NONE : change(history.points().get(i - 1), point),
+                    i == 0 || !point.isJoined() || (isBytes && change == null)
+                            ? NONE
+                            : change(history.points().get(i - 1), point),
                     change == null ? "" : level(history, change),
                     point.record().subject());
         }

@@ -32,6 +32,20 @@ class HistoryTablesTest {
     }
 
     @Test
+    void shouldShowNoChangeOfBytesThatNoComparisonHasFound() {
+        final MetricHistory sample = of(SampleHistory.TIME);
+        final MetricHistory.Key bytes = new MetricHistory.Key(
+                "m", "25", null, "fork.B.b.allocated", "B/op", sample.key().better());
+
+        final Table table = HistoryTables.points(new MetricHistory(bytes, sample.points(), sample.changes()));
+
+        assertThat(table.rows())
+                .filteredOn(row -> !row.cells().get(5).equals("-"))
+                .singleElement()
+                .matches(row -> row.cells().get(6).endsWith("worse"));
+    }
+
+    @Test
     void shouldAddAStarWhenTheSourcesHadUncommittedChanges() {
         assertThat(TextTables.render(HistoryTables.points(of(SampleHistory.TIME))))
                 .contains("c000005*");
