@@ -28,7 +28,8 @@ die() {
 }
 
 # Java cannot handle non-ASCII paths and text with the locale C, which is usual in containers and under cron.
-case $(locale charmap 2>/dev/null) in
+# Java also falls back to C if one of the named locales is not installed. `locale` then prints a warning.
+case $(locale charmap 2>&1) in
   UTF-8) ;;
   *) ! locale -a 2>/dev/null | grep -qix 'C\.utf-\{0,1\}8' || export LC_ALL=C.UTF-8 ;;
 esac

@@ -166,6 +166,14 @@ class ScriptsTest {
     }
 
     @Test
+    void shouldUseUtf8WhenAPartOfTheLocaleIsNotInstalled() throws IOException, InterruptedException {
+        variables.putAll(Map.of("LANG", "C.UTF-8", "LC_TIME", "xx_XX.UTF-8"));
+        program(java.resolve("bin/java"), "locale charmap 2>&1");
+
+        assertThat(run(checkout("home"), "cluster").output()).isEqualTo("UTF-8\n");
+    }
+
+    @Test
     void shouldBuildAgainWhenTheJarIsDamaged() throws IOException, InterruptedException {
         final Path home = checkout("home");
         Files.write(home.resolve("core/target/balsa.jar"), new byte[4_096]);

@@ -118,19 +118,41 @@ public final class CommandLines {
         }
     }
 
-    /** Java replaces the bytes that its locale cannot decode. Two different keys could then become equal. */
+    /**
+     * Refuses a text in which Java has replaced bytes that it could not decode. Two different keys or passwords could otherwise become equal.
+     *
+     * @param what names the text in the message; the text itself may be a secret
+     */
+    public static void requireDecoded(final String what, final String text) {
+        if (text.contains("\uFFFD")) {
+            throw new IllegalArgumentException(
+                    "a text has undecodable bytes or the character U+FFFD: " + what + ", encoding="
+                            + System.getProperty("native.encoding") + "; set LC_ALL=C.UTF-8, and write it in UTF-8");
+        }
+    }
+
     private static void checkDecoded(final String... arguments) {
         for (int i = 0; i < arguments.length; i++) {
-            if (arguments[i].contains("\uFFFD")) {
-                throw new IllegalArgumentException(
-                        "an argument cannot be read as text: number=" + (i + 1) + ", encoding="
-                                + System.getProperty("native.encoding") + "; set LC_ALL=C.UTF-8, and type it in UTF-8");
+            requireDecoded("argument number=" + (i + 1), arguments[i]);
+        }
+    }
+
+    /** An option may also get its value from a prompt or a variable. */
+    private static void checkDecoded(final CommandLine.ParseResult arguments) {
+        for (final CommandLine command : arguments.asCommandLineList()) {
+            for (final CommandLine.Model.OptionSpec option :
+                    command.getCommandSpec().options()) {
+                final Object value = option.getValue();
+                requireDecoded(
+                        "option=" + option.longestName(),
+                        value instanceof char[] typed ? new String(typed) : String.valueOf(value));
             }
         }
     }
 
     private static int execute(final CommandLine.ParseResult arguments) {
         try {
+            checkDecoded(arguments);
             AddressOption.complete(arguments, System.getenv(AddressOption.VARIABLE));
         } catch (final IllegalArgumentException e) {
             throw new CommandLine.ExecutionException(arguments.commandSpec().commandLine(), e.getMessage(), e);

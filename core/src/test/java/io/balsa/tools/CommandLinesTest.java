@@ -7,6 +7,7 @@ import java.io.StringWriter;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -44,5 +45,21 @@ class CommandLinesTest {
 
         assertThat(put.stored).isEmpty();
         assertThat(errors.toString()).contains("number=2", "LC_ALL=C.UTF-8");
+    }
+
+    @Test
+    void shouldRefuseAnUndecodedValueThatIsNoArgument() {
+        final CommandLine.Model.CommandSpec login = CommandLine.Model.CommandSpec.wrapWithoutInspection(
+                        (Runnable) () -> put.stored.add("ran"))
+                .addOption(CommandLine.Model.OptionSpec.builder("--password")
+                        .type(char[].class)
+                        .defaultValue("p\uFFFDss")
+                        .build());
+
+        assertThat(CommandLines.run(CommandLines.of(login).setErr(new PrintWriter(errors)), System.out))
+                .isEqualTo(2);
+
+        assertThat(put.stored).isEmpty();
+        assertThat(errors.toString()).contains("option=--password").doesNotContain("p\uFFFDss");
     }
 }

@@ -73,6 +73,7 @@ public final class TranslateCommand implements Runnable {
             flags.putAll(overrides);
         }
         final FlagTranslation translation = new FlagTranslation(flags, launch, clusterId, portOffset);
+        translation.lines().forEach(line -> CommandLines.requireDecoded("line=" + line, line));
         translation.lines().forEach(spec.commandLine().getOut()::println);
         translation.warnings().forEach(warning -> spec.commandLine().getErr().println("translate: " + warning));
     }

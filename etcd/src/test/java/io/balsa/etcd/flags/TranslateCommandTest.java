@@ -385,6 +385,13 @@ final class TranslateCommandTest {
         return Files.writeString(folder.resolve("etcd"), text).toString();
     }
 
+    @Test
+    void shouldRefuseAVariableThatJavaCouldNotDecode() throws IOException {
+        assertThat(translate(Map.of("ETCD_DATA_DIR", "/var/lib/caf\uFFFD"))).isEmpty();
+
+        assertThat(errors.toString()).contains("undecodable bytes", "data.dir");
+    }
+
     private Properties translate(final Map<String, String> variables, final String... arguments) throws IOException {
         final StringWriter out = new StringWriter();
         CommandLines.of(new TranslateCommand(variables))
