@@ -7,7 +7,7 @@ RELEASED_API=.ci/released-api.txt
 LIBRARIES="consensus core codecs micrometer protobuf rocksdb ranges etcd testkit"
 # The promised part of bench.
 WORKLOADS=bench/src/main/java/io/balsa/bench/workload
-JAPICMP=1.1.0
+JAPICMP=0.23.1
 
 # library_jars: prints the plain jars of the libraries that were built in this folder.
 library_jars() {
