@@ -88,7 +88,7 @@ class MavenGoalTest {
     }
 
     private void configure(final String side, final String more) throws IOException {
-        project.write(".mvn/maven.config", "-Dconfig=" + side + " -Dtyped=" + side + more);
+        project.write(".mvn/maven.config", ("-Dconfig=" + side + " -Dtyped=" + side + more).replace(' ', '\n'));
         project.write(".mvn/jvm.config", "-Djvm=" + side + "\n");
         project.write("settings.xml", """
                 <settings><profiles><profile><id>%1$s</id><properties><settings>%1$s</settings></properties></profile></profiles>

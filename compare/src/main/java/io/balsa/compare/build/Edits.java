@@ -21,7 +21,7 @@ public record Edits(List<String> files, Function<String, Kind> kinds, boolean al
             "(?s)(\"\"\".*?\"\"\"|\"(?:[^\"\\\\\\n]++|\\\\.)*+\"|'(?:[^'\\\\]|\\\\.)')|(?:\\s++|//[^\\n]*+|/\\*.*?\\*/)++");
 
     /** Matches hidden files, sources, and pages in their usual places. Elsewhere, Markdown may well be the input of a benchmark. */
-    private static final Pattern NO_DATA = Pattern.compile("(.*/)?\\..*|.*\\.(java|kt|scala)|[^/]*\\.(md|adoc)"
+    private static final Pattern NO_DATA = Pattern.compile("\\..*|.*/\\.[^/]*|.*\\.(java|kt|scala)|[^/]*\\.(md|adoc)"
             + "|(.*/)?(README|LICEN[CS]E|NOTICE|CHANGELOG)(\\.\\w+)?|(.*/)?docs?/.*\\.(md|adoc|html|svg|png|jpg)");
 
     /** What has happened to a source file. */

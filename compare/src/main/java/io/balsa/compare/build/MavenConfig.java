@@ -37,7 +37,10 @@ public final class MavenConfig {
     static void removeFrom(final Map<String, String> environment) throws IOException {
         final String base = environment.get(BASE);
         if (base != null) {
-            final String flags = Stream.of(text(Path.of(base), "jvm.config").split("\\s+", -1))
+            final String expanded = text(Path.of(base), "jvm.config")
+                    .replace("${" + BASE + "}", base)
+                    .replace("$" + BASE, base);
+            final String flags = Stream.of(expanded.split("\\s+", -1))
                     .map(Pattern::quote)
                     .collect(Collectors.joining("\\s*", "^\\s*", "(\\s|$)"));
             environment.computeIfPresent("MAVEN_OPTS", (name, value) -> value.replaceFirst(flags, ""));

@@ -54,6 +54,19 @@ class BuildFolderTest {
     }
 
     @Test
+    void shouldRemoveFlagsInWhichMavenHasExpandedItsFolder(@TempDir final Path base) throws IOException {
+        Files.writeString(
+                Files.createDirectory(base.resolve(".mvn")).resolve("jvm.config"),
+                "-Da=${MAVEN_PROJECTBASEDIR}/a\n-Db=$MAVEN_PROJECTBASEDIR\n");
+        final Map<String, String> environment = new HashMap<>(Map.of(
+                "MAVEN_PROJECTBASEDIR", base.toString(), "MAVEN_OPTS", "-Da=" + base + "/a -Db=" + base + "  -Xmx1g"));
+
+        MavenConfig.removeFrom(environment);
+
+        assertThat(environment.get("MAVEN_OPTS")).isEqualToIgnoringWhitespace("-Xmx1g");
+    }
+
+    @Test
     void shouldEndTheSearchForAConfigurationOnlyIfItWouldReachTheWorkTree() throws IOException {
         Files.createDirectory(top.resolveSibling(".mvn"));
         folder.isolate();
