@@ -203,6 +203,8 @@
                 <compileSourceRoot>${project.basedir}/src/main/module</compileSourceRoot>
               </compileSourceRoots>
               <multiReleaseOutput>true</multiReleaseOutput>
+              <!-- The release names the folder of the descriptor. A project that compiles for an older release would not find it. -->
+              <release>17</release>
               <!-- Otherwise its own output counts as a changed dependency, and every build compiles all other modules again. -->
               <useIncrementalCompilation>false</useIncrementalCompilation>
             </configuration>
