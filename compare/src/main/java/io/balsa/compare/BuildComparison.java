@@ -299,6 +299,7 @@ final class BuildComparison {
         if (all.isEmpty()) {
             throw new IOException("no JMH benchmarks were built: project=" + root.toAbsolutePath()
                     + "; check that jmh-generator-annprocess is an annotation processor, and whether the benchmarks need a profile."
+                    + " From JDK 23 on, a processor among the dependencies needs -Dmaven.compiler.proc=full, or javac's -proc:full."
                     + " jmh-maven-plugin adds that processor only to its own run."
                     + " If they are a project of their own, run this command in its folder");
         }
