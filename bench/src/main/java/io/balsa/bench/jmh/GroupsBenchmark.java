@@ -2,8 +2,8 @@ package io.balsa.bench.jmh;
 
 import io.balsa.bench.log.TemporaryFolder;
 import io.balsa.client.BalsaClient;
-import io.balsa.client.ClientConfig;
 import io.balsa.client.GroupClient;
+import io.balsa.node.Member;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.RaftHost;
 import java.io.IOException;
@@ -45,14 +45,17 @@ public class GroupsBenchmark {
     @Setup
     public void start() throws IOException {
         folder = TemporaryFolder.inMemory("balsa-bench-groups-");
+        final Member[] members = ThreadedCluster.members(3);
         final List<CompletableFuture<?>> created = new ArrayList<>();
-        for (final NodeConfig config : ThreadedCluster.configs(folder, ThreadedCluster.members(3), PAYLOAD_BYTES)) {
+        for (final NodeConfig config : ThreadedCluster.configs(folder, members, PAYLOAD_BYTES)) {
             final RaftHost host = RaftHost.launch(config, group -> new FixedAnswer());
             hosts.add(host);
             IntStream.range(0, GROUPS).forEach(group -> created.add(host.create(group, 1, 2, 3)));
         }
         created.forEach(CompletableFuture::join);
-        client = GroupClient.open(ClientConfig.of(hosts.get(0)));
+        client = GroupClient.open(ThreadedCluster.patientClient()
+                .members(members[0].clientAddress())
+                .build());
         groups = IntStream.range(0, GROUPS).mapToObj(client::group).toList();
         command();
     }

@@ -11,6 +11,7 @@ import io.balsa.node.RaftNode;
 import io.balsa.statemachine.Events;
 import io.balsa.statemachine.StateMachine;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
@@ -85,9 +86,14 @@ final class ThreadedCluster implements AutoCloseable {
                 .toList();
     }
 
+    /** A comparison stops this process for minutes, while requests are outstanding. They must not time out meanwhile. */
+    static ClientConfig.Builder patientClient() {
+        return ClientConfig.builder().requestTimeout(Duration.ofDays(1));
+    }
+
     /** Returns the settings of a client. The caller may change them. */
     ClientConfig.Builder clientConfig(final ClientWay way) {
-        final ClientConfig.Builder config = ClientConfig.builder();
+        final ClientConfig.Builder config = patientClient();
         if (way == ClientWay.MEMORY) {
             nodes.forEach(config::node);
         } else {
