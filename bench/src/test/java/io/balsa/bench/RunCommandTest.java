@@ -82,7 +82,10 @@ class RunCommandTest {
 
         assertThat(code).isZero();
         assertThat(home.resolve("results").resolve("history.html")).isNotEmptyFile();
-        assertThat(Files.readString(directory.report())).contains("data-way=\"../../../history.html\"", home.resolve("results/history.html").toUri() + "\">history</a>");
+        assertThat(Files.readString(directory.report()))
+                .contains(
+                        "data-way=\"../../../history.html\"",
+                        home.resolve("results/history.html").toUri() + "\">history</a>");
     }
 
     @Thorough

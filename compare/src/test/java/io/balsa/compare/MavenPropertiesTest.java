@@ -15,7 +15,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class MavenPropertiesTest {
-    private final MavenProperties properties = new MavenProperties("--event", "--seconds", "--across-machines", "--cannot-tell");
+    private final MavenProperties properties =
+            new MavenProperties("--event", "--seconds", "--across-machines", "--cannot-tell");
     private final Properties given = new Properties();
     private final List<String> notes = new ArrayList<>();
 

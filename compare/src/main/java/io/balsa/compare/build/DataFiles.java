@@ -106,10 +106,9 @@ public final class DataFiles {
     /** Returns whether a text is the end of a file's path, or a folder of it. One word is too common to stand for a package or for output. */
     static boolean names(final String text, final String file) {
         final String path = "/" + text.replaceAll("^(\\.{0,2}/)+|/+$", "");
-        final boolean isFolder =
-                path.lastIndexOf('/') > 0 || !(SourceFiles.isInOutput(file) || ("/" + file).contains("/src/"))
-                        ? ("/" + file).contains(path + "/")
-                        : path.equals("/src");
+        final boolean isAmongCode = SourceFiles.isInOutput(file) || ("/" + file).contains("/src/");
+        final boolean isOneWord = path.lastIndexOf('/') == 0;
+        final boolean isFolder = (isOneWord && isAmongCode) ? path.equals("/src") : ("/" + file).contains(path + "/");
         return isFolder || ("/" + file).endsWith(path);
     }
 }
