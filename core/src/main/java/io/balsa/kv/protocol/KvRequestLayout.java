@@ -56,7 +56,7 @@ public final class KvRequestLayout {
     /** Version of this layout. */
     public static final int FORMAT = 1;
     /** Newest version of the store's commands; see {@link io.balsa.statemachine.StateMachine#commandVersion}. */
-    public static final int COMMAND_VERSION = 8;
+    public static final int COMMAND_VERSION = 9;
     /** First command version in which changes have revisions. */
     public static final int REVISIONS_SINCE = 2;
     /** First command version in which a request is executed with the rights of the user of its session. */
