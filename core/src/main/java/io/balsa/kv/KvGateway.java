@@ -33,6 +33,13 @@ public interface KvGateway {
     default void check(final NodeConfig node, final Properties settings) {}
 
     /**
+     * Checks that the ports of the gateway may open. A server calls this before it starts its node, so a refusal changes no file.
+     *
+     * @throws IllegalArgumentException if {@link #start} would reject the settings; the message names the setting
+     */
+    default void checkPorts(final NodeConfig node, final Properties settings) {}
+
+    /**
      * Opens the port of the gateway.
      *
      * @param store the state machine of the node, which reports new revisions

@@ -81,6 +81,12 @@ public final class KvGateways implements AutoCloseable {
         settings.forEach((gateway, own) -> gateway.check(node, own));
     }
 
+    /** Checks that {@link #start} accepts the settings, see {@link KvGateway#checkPorts}. */
+    public void checkPorts(final NodeConfig node) {
+        rejectWitness(node);
+        settings.forEach((gateway, own) -> gateway.checkPorts(node, own));
+    }
+
     private void rejectWitness(final NodeConfig node) {
         if (!settings.isEmpty() && node.isOn(NodeSetting.WITNESS)) {
             throw new IllegalArgumentException("a witness stores no data, so it cannot run a gateway: settings="

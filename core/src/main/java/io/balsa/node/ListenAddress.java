@@ -6,110 +6,109 @@ import io.balsa.tls.TlsMode;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Computes the address on which a node listens. If {@code bind} is set, the node uses that address. Otherwise it uses the address at which
- * others reach it.
+ * Decides where the ports of a node or host may open.
  *
- * <p>On many systems, the machine's own name resolves to a loopback address, for example 127.0.1.1 on Debian. A node that listened there
- * could connect to others, but the others could not connect to it. So in this case, the node listens on all addresses, unless all members
- * are on this machine. Choosing just one of the machine's addresses could be wrong, because other members and local clients may use
- * different networks.
+ * <p>One rule holds for every port that gives access to data or membership. Beyond loopback, it opens only if its callers are
+ * authenticated, or if the operator has set {@code network.trusted=1}. The users of the store do not count for the peer port and the client
+ * port: the two share one address, and the peer port has no login.
+ *
+ * <p>The node listens on {@code bind} if that is set, and otherwise on the address at which others reach it. It never chooses another
+ * address, because it cannot know which of the machine's networks the operator trusts.
  *
  * <p>Threading: stateless. Resolves host names, which may block.
+ *
+ * @hidden for the programs and gateways that open ports
  */
-final class ListenAddress {
+public final class ListenAddress {
     private static final Logger LOGGER = Logs.named("io.balsa.node");
 
     private ListenAddress() {}
 
-    /** Returns the address for a port of this node. It is unresolved if the node's own host name is not known. */
-    static InetSocketAddress of(final NodeConfig config, final int port) {
-        return of(config, port, ListenAddress::lookUp);
+    /**
+     * Returns the address of the peer port and the client port.
+     *
+     * @throws IllegalArgumentException if these ports must not open; the message says what to set
+     */
+    public static InetAddress of(final NodeConfig config) {
+        return of(config, ListenAddress::lookUp);
     }
 
     /** Same as the method above, but resolves names with the given function. That function returns null for an unknown name. */
-    static InetSocketAddress of(
-            final NodeConfig config, final int port, final Function<String, @Nullable InetAddress> names) {
-        final InetSocketAddress address = find(config, port, names);
-        final boolean isOpen = !address.isUnresolved()
-                && !address.getAddress().isLoopbackAddress()
-                && config.tls().mode() != TlsMode.REQUIRED;
-        if (isOpen && !config.isOn(NodeSetting.NETWORK_TRUSTED)) {
-            warn(
-                    config,
-                    port,
-                    "everyone who can reach this node can read and change all data: address="
-                            + address.getAddress().getHostAddress() + ", tls.mode="
-                            + config.tls().mode()
-                            + "; set tls.mode=REQUIRED, or network.trusted=1 if the network is private");
-        }
-        return address;
-    }
-
-    private static InetSocketAddress find(
-            final NodeConfig config, final int port, final Function<String, @Nullable InetAddress> names) {
+    static InetAddress of(final NodeConfig config, final Function<String, @Nullable InetAddress> names) {
         final String host = config.listening().host();
-        config.members().stream()
-                .filter(config.self()::sharesPort)
-                .forEach(member -> warn(
-                        config,
-                        port,
-                        "two members have the same address, so they cannot run at the same time: member="
-                                + config.self() + ", member=" + member + "; correct the members list"));
-        final InetAddress own = names.apply(host);
-        if (own == null) {
-            return InetSocketAddress.createUnresolved(host, port);
+        final InetAddress own = known(host, names, "members, advertise or bind");
+        // Debian, for example, resolves the machine's own name to 127.0.1.1.
+        if (!config.isBound()
+                && own.isLoopbackAddress()
+                && !OwnHost.isLoopbackEverywhere(host, own)
+                && isAnyElsewhere(config, names)) {
+            throw new IllegalArgumentException(
+                    "this machine resolves its own name to a loopback address, which other members cannot reach: host="
+                            + host + ", address=" + own.getHostAddress()
+                            + "; set bind to the address that the others use, or correct the name in /etc/hosts");
         }
-        if (config.isBound()) {
-            return new InetSocketAddress(own, port);
-        }
-        if (own.isAnyLocalAddress()) {
-            warnOfOthers(config, host, port);
-            return new InetSocketAddress(own, port);
-        }
-        if (!own.isLoopbackAddress() || !isAnyElsewhere(config, names)) {
-            return new InetSocketAddress(own, port);
-        }
-        if (OwnHost.isLoopbackEverywhere(host, own)) {
-            warnOfOthers(config, host, port);
-            return new InetSocketAddress(own, port);
-        }
-        warn(
+        final TlsMode mode = config.tls().mode();
+        return permitted(
                 config,
-                port,
-                "this machine resolves its own name to a loopback address, which other members cannot reach: host="
-                        + host
-                        + ", address=" + own.getHostAddress()
-                        + "; listening on all addresses, so the node can be reached from every network of this"
-                        + " machine. To use only one address, set bind, or correct the name in"
-                        + " /etc/hosts");
-        return new InetSocketAddress(port);
-    }
-
-    /** Logs a warning, but only if {@code port} is the peer port. So the warning is not repeated for each port of the node. */
-    private static void warn(final NodeConfig config, final int port, final String text) {
-        if (port == config.listening().peerPort()) {
-            LOGGER.log(Level.WARNING, text);
-        }
+                own,
+                mode == TlsMode.REQUIRED,
+                "tls.mode=" + mode,
+                "set tls.mode=REQUIRED with the certificates that 'balsa setup' writes");
     }
 
     /**
-     * Warns if members on other machines cannot reach this node. This is only a warning, because clients and members on the same machine
-     * can still reach the node.
+     * Returns the address of the port of a gateway.
+     *
+     * @param key the setting that names the host
+     * @param isAuthenticated whether the port refuses callers that do not prove who they are
+     * @param advice tells how to make the port authenticate its callers
+     * @throws IllegalArgumentException if the port must not open; the message says what to set
      */
-    private static void warnOfOthers(final NodeConfig config, final String host, final int port) {
-        if (config.members().size() > 1) {
-            warn(
-                    config,
-                    port,
+    public static InetAddress ofGateway(
+            final NodeConfig config,
+            final String key,
+            final String host,
+            final boolean isAuthenticated,
+            final String advice) {
+        return permitted(config, known(host, ListenAddress::lookUp, key), isAuthenticated, key + "=" + host, advice);
+    }
+
+    private static InetAddress permitted(
+            final NodeConfig config,
+            final InetAddress address,
+            final boolean isAuthenticated,
+            final String setting,
+            final String advice) {
+        if (address.isLoopbackAddress() || isAuthenticated || config.isOn(NodeSetting.NETWORK_TRUSTED)) {
+            return address;
+        }
+        throw new IllegalArgumentException("everyone who can reach this machine could read and change all data: address="
+                + address.getHostAddress() + ", " + setting + "; " + advice
+                + ", or set network.trusted=1 if only trusted machines can reach this address");
+    }
+
+    /** Warns of addresses in the members list that work on one machine, but not in a cluster on several. */
+    static void warnOfMembers(final NodeConfig config, final InetAddress own) {
+        config.members().stream()
+                .filter(config.self()::sharesPort)
+                .forEach(member -> LOGGER.log(
+                        Level.WARNING,
+                        "two members have the same address, so they cannot run at the same time: member="
+                                + config.self() + ", member=" + member + "; correct the members list"));
+        final boolean isUnreachable = own.isAnyLocalAddress()
+                ? config.members().size() > 1
+                : own.isLoopbackAddress() && isAnyElsewhere(config, ListenAddress::lookUp);
+        if (isUnreachable && !config.isBound()) {
+            LOGGER.log(
+                    Level.WARNING,
                     "members on other machines cannot reach this node,"
                             + " because its address in the members list is a loopback or wildcard address: host="
-                            + host
+                            + config.self().host()
                             + "; choose an address that the other members can reach, and put it in the members list of"
                             + " every node. To listen on a different address, set bind");
         }
@@ -121,6 +120,16 @@ final class ListenAddress {
                 .filter(member -> member.nodeId() != config.nodeId())
                 .map(member -> names.apply(member.host()))
                 .anyMatch(address -> address == null || !address.isLoopbackAddress());
+    }
+
+    private static InetAddress known(
+            final String host, final Function<String, @Nullable InetAddress> names, final String keys) {
+        final InetAddress address = names.apply(host);
+        if (address == null) {
+            throw new IllegalArgumentException("cannot listen on an unknown host: host=" + host + "; correct " + keys
+                    + "; the address to listen on must belong to this machine");
+        }
+        return address;
     }
 
     private static @Nullable InetAddress lookUp(final String host) {

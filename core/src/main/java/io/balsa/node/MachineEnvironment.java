@@ -87,11 +87,12 @@ class MachineEnvironment implements Environment {
     /**
      * Checks the machine and opens the environment of a node. If this fails, closes the state machine of the node.
      *
-     * @throws RuntimeException if a flag of the JVM is missing, or if a certificate or key cannot be used
+     * @throws RuntimeException if a flag of the JVM is missing, the ports must not open, or a certificate or key cannot be used
      */
     static MachineEnvironment open(final NodeConfig config, final @Nullable StateMachine stateMachine) {
         try {
             BufferAccess.check();
+            ListenAddress.warnOfMembers(config, ListenAddress.of(config));
             checkMemory(config, StateMemory.machineBytes());
             checkHeap(config, StateMemory.machineBytes(), Runtime.getRuntime().maxMemory());
             checkPlatform(config, Platform.CURRENT);
@@ -161,7 +162,7 @@ class MachineEnvironment implements Environment {
         final List<PeerAddress> peers =
                 config.members().stream().map(MemberSettings::peerAddress).toList();
         final InetSocketAddress address =
-                ListenAddress.of(config, config.listening().peerPort());
+                new InetSocketAddress(ListenAddress.of(config), config.listening().peerPort());
         config.tls().checkNode(config.clusterId(), config.nodeId());
         return new TcpTransport(
                 sockets.selector(),
@@ -197,7 +198,7 @@ class MachineEnvironment implements Environment {
         }
         try {
             return new MonitoringPort(
-                    ListenAddress.of(config, port),
+                    new InetSocketAddress(ListenAddress.of(config), port),
                     "balsa-monitoring-" + config.nodeId(),
                     pages,
                     e -> NodeEvents.notMonitored(config.nodeId(), e));
@@ -215,7 +216,7 @@ class MachineEnvironment implements Environment {
 
     private static GatewayConfig gatewayConfig(final NodeConfig config, final long gatewayId) {
         final GatewayConfig.Builder builder = GatewayConfig.builder(
-                        ListenAddress.of(config, config.listening().clientPort()),
+                        new InetSocketAddress(ListenAddress.of(config), config.listening().clientPort()),
                         config.clusterId(),
                         config.nodeId(),
                         gatewayId)

@@ -47,6 +47,7 @@ public final class NodeConfig {
     private final long clusterId;
     private final int nodeId;
     private final List<Member> members;
+    private final List<Member> listedMembers;
     private final int[] firstMembers;
     private final int[] preferredLeaders;
     private final boolean isAdvertised;
@@ -63,7 +64,8 @@ public final class NodeConfig {
         clusterId = builder.clusterId;
         nodeId = builder.nodeId;
         isAdvertised = !builder.advertise.isEmpty();
-        members = isAdvertised && nodeId > 0 ? withAdvertised(builder) : List.copyOf(builder.members);
+        listedMembers = List.copyOf(builder.members);
+        members = isAdvertised && nodeId > 0 ? withAdvertised(builder) : listedMembers;
         firstMembers = (builder.firstMembers.length == 0
                         ? builder.members.stream().mapToInt(Member::nodeId)
                         : Arrays.stream(builder.firstMembers))
@@ -137,6 +139,11 @@ public final class NodeConfig {
     /** Returns the members in the settings, including this node. {@link NodeStatus#members} has the current members. */
     public List<Member> members() {
         return members;
+    }
+
+    /** @hidden returns an entry of the setting {@code members}, which {@code advertise} does not change, or null */
+    public @Nullable Member listedMember(final int memberId) {
+        return MemberSettings.find(listedMembers, memberId);
     }
 
     /**

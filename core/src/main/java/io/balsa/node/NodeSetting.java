@@ -193,8 +193,8 @@ public enum NodeSetting {
     PEER_QUEUE_BYTES("peer.queue.bytes", 4 << 20, 64 << 10, 1 << 30, "bytes queued per peer"),
     /** Size of the receive buffer for each peer. It grows if needed. The default fits the longest message that this node can send. */
     PEER_RECEIVE_BYTES("peer.receive.bytes", 1 << 20, 64 << 10, 1 << 30, "bytes in the receive buffer for each peer"),
-    /** 0: the node logs a warning at its start if other machines can connect to it without TLS. 1: no warning. */
-    NETWORK_TRUSTED("network.trusted", 0, 0, 1, "1 to turn off the warning about connections without TLS"),
+    /** 1 lets ports open beyond loopback although they do not authenticate their callers. With 0, such a node does not start. */
+    NETWORK_TRUSTED("network.trusted", 0, 0, 1, "1 to give full access to every machine that can connect, without TLS"),
     /** HTTP port for metrics and health checks, 0 for none. This port uses the same network address as the client port. */
     MONITORING_PORT("monitoring.port", 0, 0, 65_535, "port for Prometheus and health checks, 0 for none"),
     /**

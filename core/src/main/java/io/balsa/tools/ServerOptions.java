@@ -1,13 +1,18 @@
 package io.balsa.tools;
 
+import io.balsa.disk.FileDisk;
+import io.balsa.log.directory.DataDirectory;
+import io.balsa.node.ListenAddress;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.SettingsFile;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Properties;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -25,7 +30,8 @@ public final class ServerOptions {
     @Option(
             names = "--cluster-id",
             paramLabel = "ID",
-            description = "Id of the cluster, the same for all members; not 0.")
+            description = "Id of the cluster, the same for all members; not 0. Default: the id in the data directory,"
+                    + " or one that follows from the IP addresses of the first members.")
     private @Nullable Long clusterId;
 
     @Option(
@@ -63,6 +69,26 @@ public final class ServerOptions {
         put(properties, "data.dir", dataDirectory);
         properties.putAll(settings);
         return properties;
+    }
+
+    /**
+     * Returns the settings of a server, with an id for the cluster if they name none. Changes no file.
+     *
+     * @param parser reads settings that name the id
+     * @throws IllegalArgumentException if a setting is wrong, or if the ports must not open
+     */
+    public static NodeConfig configOf(final Properties settings, final Function<Properties, NodeConfig> parser) {
+        final Properties complete = (Properties) settings.clone();
+        // The default follows from other settings. They are read with a placeholder.
+        final boolean hasId = complete.putIfAbsent("cluster.id", "1") != null;
+        final NodeConfig config = parser.apply(complete);
+        final InetAddress listening = ListenAddress.of(config);
+        if (hasId) {
+            return config;
+        }
+        final long storedId = ServerProcess.started(() -> DataDirectory.clusterIdIn(new FileDisk(), config.dataDirectory()));
+        put(complete, "cluster.id", storedId == 0 ? DefaultClusterId.of(config, listening) : storedId);
+        return parser.apply(complete);
     }
 
     private static void put(final Properties properties, final String key, final @Nullable Object value) {

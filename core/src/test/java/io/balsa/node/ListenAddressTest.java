@@ -1,16 +1,21 @@
 package io.balsa.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.testing.CapturedLog;
+import io.balsa.tls.TlsConfig;
+import io.balsa.tls.TlsMode;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.UnknownHostException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ListenAddressTest {
     /** The hosts file of Debian has such an entry on a machine named alpha. */
@@ -21,49 +26,67 @@ class ListenAddressTest {
             "gamma", "10.0.0.3",
             "localhost", "127.0.0.1",
             "0.0.0.0", "0.0.0.0",
+            "[::]", "::",
             "127.0.0.1", "127.0.0.1");
 
     @RegisterExtension
     private final CapturedLog log = new CapturedLog("io.balsa.node");
 
-    @Test
-    void shouldListenOnAllAddressesWhenTheOwnNameIsALoopbackAddress() {
-        assertThat(listen("alpha", "beta")).isEqualTo(new InetSocketAddress(7001));
-        assertThat(listen("alpha", "nowhere")).isEqualTo(new InetSocketAddress(7001));
-
-        assertThat(log.linesWith("host=alpha, address=127.0.1.1")).hasSize(2);
-
-        assertThat(ListenAddress.of(config("alpha", "beta"), 8001, ListenAddressTest::lookUp))
-                .isEqualTo(new InetSocketAddress(8001));
-        assertThat(log.linesWith("host=alpha")).as("one warning for all ports").hasSize(2);
+    @ParameterizedTest
+    @ValueSource(strings = {"beta", "nowhere"})
+    void shouldDemandBindWhenTheOwnNameIsALoopbackAddress(final String other) {
+        assertThatThrownBy(() -> listen(trusted("alpha", other)))
+                .hasMessageContainingAll("host=alpha, address=127.0.1.1", "set bind");
     }
 
     @Test
     void shouldListenOnItsAddressInTheMembersListOtherwise() {
-        assertThat(listen("gamma", "beta")).isEqualTo(new InetSocketAddress("10.0.0.3", 7001));
-        assertThat(listen("alpha", "here")).isEqualTo(new InetSocketAddress("127.0.1.1", 7001));
-        assertThat(listen("nowhere", "beta").isUnresolved()).isTrue();
-
-        assertThat(log.linesWith("host=")).isEmpty();
+        assertThat(listen(trusted("gamma", "beta"))).isEqualTo("10.0.0.3");
+        assertThat(listen(config("alpha", "here"))).isEqualTo("127.0.1.1");
+        assertThat(listen(config("localhost", "beta"))).isEqualTo("127.0.0.1");
     }
 
     @Test
-    void shouldWarnWhenOtherMembersCannotUseItsAddress() {
-        assertThat(listen("localhost", "beta")).isEqualTo(new InetSocketAddress("127.0.0.1", 7001));
-        assertThat(listen("127.0.0.1", "beta")).isEqualTo(new InetSocketAddress("127.0.0.1", 7001));
-        assertThat(listen("0.0.0.0", "beta")).isEqualTo(new InetSocketAddress("0.0.0.0", 7001));
+    void shouldRefuseAnUnknownHost() {
+        assertThatThrownBy(() -> listen(trusted("nowhere", "beta"))).hasMessageContaining("unknown host: host=nowhere");
+    }
+
+    @Test
+    void shouldListenWhereItIsBound() {
+        assertThat(listen(trusted("nowhere", "beta").bind("0.0.0.0"))).isEqualTo("0.0.0.0");
+        assertThat(listen(trusted("alpha", "beta").bind("gamma"))).isEqualTo("10.0.0.3");
+        assertThat(listen(config("gamma", "beta").bind("alpha"))).isEqualTo("127.0.1.1");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"gamma,", "0.0.0.0,", "127.0.0.1,0.0.0.0", "localhost,gamma", "localhost,[::]"})
+    void shouldOpenBeyondLoopbackOnlyWithRequiredTlsOrInATrustedNetwork(final String own, final @Nullable String bind) {
+        final NodeConfig.Builder config = config(own, "beta").bind(bind == null ? "" : bind);
+
+        for (final TlsMode mode : List.of(TlsMode.OFF, TlsMode.OPTIONAL)) {
+            assertThatThrownBy(() -> listen(config.tls(tls(mode))))
+                    .hasMessageContainingAll("tls.mode=" + mode, "tls.mode=REQUIRED", "network.trusted=1");
+        }
+        final String address = listen(config.tls(tls(TlsMode.REQUIRED)));
+        assertThat(listen(config.tls(TlsConfig.OFF).set(NodeSetting.NETWORK_TRUSTED, 1)))
+                .isEqualTo(address);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"localhost,10.0.0.2,1", "127.0.0.1,10.0.0.2,1", "0.0.0.0,10.0.0.2,1", "127.0.0.1,127.0.0.3,0"})
+    void shouldWarnWhenOtherMembersCannotUseItsAddress(final String own, final String other, final int warnings) {
+        ListenAddress.warnOfMembers(config(own, other).build(), lookUp(own));
+        ListenAddress.warnOfMembers(config(own, other).bind(own).build(), lookUp(own));
 
         assertThat(log.linesWith("members on other machines cannot reach this node"))
-                .hasSize(3);
-        assertThat(listen("127.0.0.1", "here")).isEqualTo(new InetSocketAddress("127.0.0.1", 7001));
-        assertThat(log.linesWith("host=")).hasSize(3);
+                .hasSize(warnings);
     }
 
     /** Otherwise the second node only reports that its port is in use. */
     @Test
     void shouldWarnWhenTwoMembersHaveTheSameAddress() {
-        listen("gamma", "gamma");
-        listen("gamma", "beta");
+        ListenAddress.warnOfMembers(config("gamma", "gamma").build(), lookUp("gamma"));
+        ListenAddress.warnOfMembers(config("gamma", "beta").build(), lookUp("gamma"));
 
         assertThat(log.linesWith("two members have the same address"))
                 .singleElement()
@@ -71,54 +94,28 @@ class ListenAddressTest {
                 .contains("member=1=gamma:7001:8001, member=2=gamma:7001:8001");
     }
 
-    @Test
-    void shouldListenWhereItIsBoundWithoutAdvice() {
-        final NodeConfig.Builder config =
-                NodeConfig.builder().properties(config("nowhere", "beta").toProperties());
-
-        assertThat(ListenAddress.of(config.bind("0.0.0.0").build(), 7001, ListenAddressTest::lookUp))
-                .isEqualTo(new InetSocketAddress("0.0.0.0", 7001));
-        assertThat(ListenAddress.of(config.bind("alpha").build(), 7001, ListenAddressTest::lookUp))
-                .isEqualTo(new InetSocketAddress("127.0.1.1", 7001));
-        assertThat(log.linesWith("host=")).isEmpty();
+    private static String listen(final NodeConfig.Builder config) {
+        return ListenAddress.of(config.build(), ListenAddressTest::lookUp).getHostAddress();
     }
 
-    @Test
-    void shouldWarnWhenOtherMachinesCanConnectWithoutTls() {
-        final String warning = "everyone who can reach this node";
-        final NodeConfig trusted = NodeConfig.builder()
-                .properties(config("gamma", "beta").toProperties())
-                .set(NodeSetting.NETWORK_TRUSTED, 1)
-                .build();
-        listen("127.0.0.1", "here");
-        ListenAddress.of(trusted, 7001, ListenAddressTest::lookUp);
-        assertThat(log.linesWith(warning)).isEmpty();
-
-        listen("gamma", "beta");
-        listen("alpha", "beta");
-
-        assertThat(log.linesWith(warning)).hasSize(2).allMatch(line -> line.contains("network.trusted=1"));
+    private static TlsConfig tls(final TlsMode mode) {
+        return TlsConfig.ofFiles(mode, Path.of("node.pem"), Path.of("node.key"), Path.of("authorities.pem"));
     }
 
-    private static InetSocketAddress listen(final String own, final String other) {
-        return ListenAddress.of(config(own, other), 7001, ListenAddressTest::lookUp);
+    private static NodeConfig.Builder trusted(final String own, final String other) {
+        return config(own, other).set(NodeSetting.NETWORK_TRUSTED, 1);
     }
 
-    private static NodeConfig config(final String own, final String other) {
+    private static NodeConfig.Builder config(final String own, final String other) {
         return NodeConfig.builder()
                 .clusterId(7)
                 .nodeId(1)
                 .members(new Member(1, own, 7001, 8001), new Member(2, other, 7001, 8001))
-                .dataDirectory(Path.of("data"))
-                .build();
+                .dataDirectory(Path.of("data"));
     }
 
     private static @Nullable InetAddress lookUp(final String host) {
         final String address = NAMES.get(host);
-        try {
-            return address == null ? null : InetAddress.getByName(address);
-        } catch (final UnknownHostException e) {
-            throw new IllegalStateException(e);
-        }
+        return address == null ? null : InetAddress.ofLiteral(address);
     }
 }

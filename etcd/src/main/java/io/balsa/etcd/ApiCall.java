@@ -16,6 +16,11 @@ interface ApiCall<A> {
     @Nullable
     String token();
 
+    /** Returns whether the client has shown a certificate from a trusted authority. */
+    default boolean hasCertificate() {
+        return false;
+    }
+
     /** Returns whether the client wants the call to end if this node knows no leader. */
     boolean needsLeader();
 

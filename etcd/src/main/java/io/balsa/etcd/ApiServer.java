@@ -17,6 +17,7 @@ import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.GlobalEventExecutor;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
@@ -90,8 +91,8 @@ final class ApiServer implements AutoCloseable {
     }
 
     /** Opens the port on another address, too. A failure closes the server. */
-    void listen(final String host) throws IOException {
-        bind(new InetSocketAddress(host, port), clients);
+    void listen(final InetAddress address) throws IOException {
+        bind(new InetSocketAddress(address, port), clients);
     }
 
     /** Opens a port that serves only the pages. A failure closes the server. */

@@ -83,7 +83,7 @@ final class AuthService {
                         PATH + "authenticate",
                         AuthenticateRequest.class,
                         AuthenticateResponse.class,
-                        (call, request) -> logins.submit(() -> authenticate(request)))));
+                        (call, request) -> logins.submit(() -> authenticate(request), access::afterApplying))));
         methods.addAll(userMethods());
         methods.addAll(roleMethods());
         return methods;

@@ -18,6 +18,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLPeerUnverifiedException;
+import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ClientCertificates {
     private static final System.Logger LOGGER = Logs.named("io.balsa.tls");
+    /** Set for a connection whose client has shown a certificate. */
     private static final AttributeKey<Supplier<byte @Nullable []>> TOKEN =
             AttributeKey.valueOf(ClientCertificates.class, "token");
     /** Set for a connection that is too new for retired tokens. */
@@ -70,6 +73,11 @@ final class ClientCertificates {
         return token == null ? null : HexFormat.of().formatHex(token);
     }
 
+    /** Returns whether the client has shown a certificate from a trusted authority. */
+    static boolean isCertified(final Channel channel) {
+        return channel.hasAttr(TOKEN);
+    }
+
     private void secure(final Channel channel) {
         final SslHandler handler = tls.context().newHandler(channel.alloc());
         final SocketAddress address = channel.remoteAddress();
@@ -78,13 +86,19 @@ final class ClientCertificates {
             if (handshake.cause() instanceof SSLException failure) {
                 log(address, failure);
             } else if (handshake.isSuccess() && tls.checksClients()) {
-                final String user = CertificateUser.named(
-                        (X509Certificate) handler.engine().getSession().getPeerCertificates()[0]);
-                if (!user.equals(CertificateUser.NONE)) {
-                    channel.attr(TOKEN).set(() -> KvCallers.of(store).gatewayToken(user));
-                }
+                identify(channel, handler.engine().getSession());
             }
         });
+    }
+
+    private void identify(final Channel channel, final SSLSession session) {
+        try {
+            final String user = CertificateUser.named((X509Certificate) session.getPeerCertificates()[0]);
+            channel.attr(TOKEN)
+                    .set(() -> user.equals(CertificateUser.NONE) ? null : KvCallers.of(store).gatewayToken(user));
+        } catch (final SSLPeerUnverifiedException e) {
+            // The port also accepts a login in place of a certificate, see LoginGate.
+        }
     }
 
     private synchronized void log(final SocketAddress address, final SSLException failure) {
@@ -97,7 +111,7 @@ final class ClientCertificates {
             final String reason = failure instanceof NotSslRecordException
                     ? "the client does not use TLS"
                     : TlsFailure.reason(failure, "the certificate of the client")
-                            .replace("tls.authorities", ServerTls.AUTHORITIES);
+                            .replace("tls.authorities", tls.authoritiesKey());
             LOGGER.log(
                     System.Logger.Level.WARNING,
                     "a connection to etcd.port is rejected: address=" + address + ", reason="

@@ -11,6 +11,7 @@ import io.balsa.node.RaftNode;
 import io.netty.channel.Channel;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.util.ArrayList;
@@ -59,9 +60,16 @@ public final class EtcdGateway implements KvGateway {
 
     @Override
     public void check(final NodeConfig node, final Properties settings) {
-        if (EtcdSettings.of(settings, node).tls() != null) {
-            ServerTls.checkDates(settings);
+        checkPorts(node, settings);
+        final ServerTls tls = EtcdSettings.of(settings, node).tls();
+        if (tls != null) {
+            tls.checkDates();
         }
+    }
+
+    @Override
+    public void checkPorts(final NodeConfig node, final Properties settings) {
+        EtcdSettings.of(settings, node).listenAddresses(node);
     }
 
     @Override
@@ -104,6 +112,7 @@ public final class EtcdGateway implements KvGateway {
         private boolean wasRemoved;
 
         Running(final RaftNode node, final KvStateMachine stateMachine, final EtcdSettings settings) {
+            final List<InetAddress> addresses = settings.listenAddresses(node.config());
             store = DirectMemoryCheck.openStore(node, stateMachine);
             stateMachine.room().limit(settings.quotaBytes() == 0 ? Long.MAX_VALUE : settings.quotaBytes());
             members = new MemberProbes(node);
@@ -129,11 +138,14 @@ public final class EtcdGateway implements KvGateway {
             methods.addAll(maintenance.methods());
             methods.addAll(HealthService.methods());
             methods.replaceAll(method -> method.checking(absence::check));
+            if (tls != null && tls.needsLoginGate()) {
+                methods.replaceAll(method -> LoginGate.guarding(method, stateMachine));
+            }
             final EtcdMetrics metrics =
                     new EtcdMetrics(node, stateMachine, store, maintenance.alarms(), absence, members, methods);
             final Map<String, HttpPage.Source> pages = new HealthService(node, store, maintenance.alarms()).pages();
             pages.put("/metrics", query -> CompletableFuture.completedFuture(metrics.page()));
-            server = openPorts(settings, ClientCertificates.securing(tls, stateMachine, access.retired()), pages);
+            server = openPorts(settings, addresses, ClientCertificates.securing(tls, stateMachine, access.retired()), pages);
             final AutoCompaction compaction = new AutoCompaction(settings.keptS(), settings.keptRevisions());
             final Runnable tick = () -> {
                 absence.tick();
@@ -151,6 +163,7 @@ public final class EtcdGateway implements KvGateway {
 
         private ApiServer openPorts(
                 final EtcdSettings settings,
+                final List<InetAddress> addresses,
                 final Consumer<Channel> securing,
                 final Map<String, HttpPage.Source> pages) {
             // Use few threads, because the node needs processors, too. Also, a few busy threads need fewer wake-ups
@@ -165,17 +178,16 @@ public final class EtcdGateway implements KvGateway {
                     securing.accept(channel);
                 }
             };
-            final List<String> hosts = settings.hosts();
             try {
                 final ApiServer opened = new ApiServer(
-                        new InetSocketAddress(hosts.get(0), settings.port()),
+                        new InetSocketAddress(addresses.getFirst(), settings.port()),
                         threads,
                         settings,
                         admitting,
                         methods,
                         pages);
-                for (final String host : hosts.subList(1, hosts.size())) {
-                    opened.listen(host);
+                for (final InetAddress address : addresses.subList(1, addresses.size())) {
+                    opened.listen(address);
                 }
                 for (final URI url : settings.metricsUrls()) {
                     opened.listenForPages(

@@ -1,9 +1,11 @@
 package io.balsa.etcd;
 
+import io.balsa.node.ListenAddress;
 import io.balsa.node.Member;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeSetting;
 import io.balsa.tls.TlsMode;
+import java.net.InetAddress;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -118,7 +120,7 @@ record EtcdSettings(
                 quotaBytes(properties.getProperty(QUOTA, "0")),
                 number(properties, KEPT_S, 0, Integer.MAX_VALUE),
                 number(properties, KEPT_REVISIONS, 0, Integer.MAX_VALUE),
-                ServerTls.of(properties));
+                ServerTls.of(properties, node.tls()));
         settings.checkPorts(node);
         if (settings.tls == null && node.tls().mode() == TlsMode.REQUIRED) {
             throw new IllegalArgumentException("the port for etcd clients would not be encrypted, but the node"
@@ -132,6 +134,22 @@ record EtcdSettings(
                             + String.join(", ", KEYS) + ", " + String.join(", ", ServerTls.KEYS));
         }
         return settings;
+    }
+
+    /**
+     * Returns the addresses on which {@link #port} opens.
+     *
+     * @throws IllegalArgumentException if the port must not open on one of them
+     */
+    List<InetAddress> listenAddresses(final NodeConfig node) {
+        return hosts.stream()
+                .map(host -> ListenAddress.ofGateway(
+                        node,
+                        BIND,
+                        host,
+                        tls != null && tls.authenticates(),
+                        "demand certificates with " + String.join(", ", ServerTls.KEYS)))
+                .toList();
     }
 
     private void checkPorts(final NodeConfig node) {

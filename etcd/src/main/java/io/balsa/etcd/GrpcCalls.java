@@ -95,6 +95,11 @@ final class GrpcCalls {
         }
 
         @Override
+        public boolean hasCertificate() {
+            return ClientCertificates.isCertified(stream.channel());
+        }
+
+        @Override
         public boolean needsLeader() {
             return stream.headers().contains(NEEDS_LEADER, "true", false);
         }

@@ -355,6 +355,7 @@ final class HttpCalls extends SimpleChannelInboundHandler<FullHttpRequest> {
     private final class HttpCall<Q extends Record, A extends Record> extends ServedCall<A> {
         private final ApiMethod<Q, A> method;
         private final @Nullable String token;
+        private final boolean hasCertificate;
         private final boolean needsLeader;
         private final boolean knowsChunks;
         private final AtomicInteger heldBytes = new AtomicInteger();
@@ -373,9 +374,8 @@ final class HttpCalls extends SimpleChannelInboundHandler<FullHttpRequest> {
             this.method = method;
             final String sent = headers.get("Grpc-Metadata-Token", headers.get(HttpHeaderNames.AUTHORIZATION));
             // A browser presents its certificate also for the pages of other sites.
-            token = sent == null && WebSocketRequests.isForeign(request)
-                    ? null
-                    : ClientCertificates.token(channel, sent);
+            hasCertificate = ClientCertificates.isCertified(channel) && !WebSocketRequests.isForeign(request);
+            token = sent == null && !hasCertificate ? null : ClientCertificates.token(channel, sent);
             needsLeader = headers.contains("Grpc-Metadata-hasleader", "true", false);
             isLongWaitExpected = !isUnary();
             listener = open(method.handler());
@@ -428,6 +428,11 @@ final class HttpCalls extends SimpleChannelInboundHandler<FullHttpRequest> {
         @Override
         public @Nullable String token() {
             return token;
+        }
+
+        @Override
+        public boolean hasCertificate() {
+            return hasCertificate;
         }
 
         @Override

@@ -4,6 +4,7 @@ import io.balsa.disk.PathText;
 import io.balsa.monitoring.Metric;
 import io.balsa.node.RaftNode;
 import io.balsa.tls.TlsConfig;
+import io.balsa.tls.TlsMode;
 import io.netty.handler.ssl.ApplicationProtocolConfig;
 import io.netty.handler.ssl.ApplicationProtocolNames;
 import io.netty.handler.ssl.ClientAuth;
@@ -40,49 +41,54 @@ final class ServerTls {
             ApplicationProtocolNames.HTTP_1_1,
             ApplicationProtocolNames.HTTP_2);
 
-    private final Supplier<SSLContext> contexts;
+    private static final String NODE_AUTHORITIES = "tls.authorities";
+
+    private final Path certificate;
+    private final Path key;
+    private final Path authorities;
     private final ClientAuth clientAuth;
+    private final boolean isTlsRequired;
+    private final Supplier<SSLContext> contexts;
     private JdkSslContext context;
 
-    private ServerTls(final Supplier<SSLContext> contexts, final ClientAuth clientAuth) {
-        this.contexts = contexts;
-        this.clientAuth = clientAuth;
-        context = forNetty(contexts.get(), clientAuth);
-    }
-
-    /**
-     * Reads the PEM files that the settings name. If the settings name certificate authorities, each client needs a certificate from one of
-     * them.
-     *
-     * @return null if there are no such settings
-     * @throws IllegalArgumentException if a setting is missing, or a file is not usable; the message names it
-     */
-    static @Nullable ServerTls of(final Properties properties) {
-        if (KEYS.stream().noneMatch(properties::containsKey)) {
-            return null;
+    private ServerTls(final Properties properties, final TlsConfig node) {
+        certificate = file(properties, CERTIFICATE);
+        key = file(properties, KEY);
+        isTlsRequired = node.mode() == TlsMode.REQUIRED;
+        if (properties.containsKey(AUTHORITIES)) {
+            clientAuth = ClientAuth.REQUIRE;
+            authorities = file(properties, AUTHORITIES);
+        } else if (isTlsRequired && node.toProperties().containsKey(NODE_AUTHORITIES)) {
+            clientAuth = ClientAuth.OPTIONAL;
+            authorities = file(node.toProperties(), NODE_AUTHORITIES);
+        } else {
+            // No client is asked for a certificate, so the server's own one is an unused placeholder.
+            clientAuth = ClientAuth.NONE;
+            authorities = certificate;
         }
-        final Path certificate = file(properties, CERTIFICATE);
-        final Path key = file(properties, KEY);
-        final boolean checksClients = properties.containsKey(AUTHORITIES);
-        final Path authorities = authorities(properties);
         try {
-            return new ServerTls(
-                    TlsConfig.contextsOf(certificate, key, authorities),
-                    checksClients ? ClientAuth.REQUIRE : ClientAuth.NONE);
+            contexts = TlsConfig.contextsOf(certificate, key, authorities);
+            context = forNetty(contexts.get(), clientAuth);
         } catch (final IllegalArgumentException e) {
             throw new IllegalArgumentException(
                     "the files in " + EtcdSettings.PREFIX + "tls.* are not usable: " + e.getMessage(), e);
         }
     }
 
-    /** @throws IllegalArgumentException if no client could connect because of the dates of the certificate or the authorities */
-    static void checkDates(final Properties properties) {
-        TlsConfig.checkDates(file(properties, CERTIFICATE), file(properties, KEY), authorities(properties));
+    /**
+     * Reads the PEM files that the settings name. If the settings name certificate authorities, each client needs a certificate from one of
+     * them. Otherwise, if the node requires TLS, each client needs a certificate from the node's authorities, or a login.
+     *
+     * @return null if there are no such settings
+     * @throws IllegalArgumentException if a setting is missing, or a file is not usable; the message names it
+     */
+    static @Nullable ServerTls of(final Properties properties, final TlsConfig node) {
+        return KEYS.stream().anyMatch(properties::containsKey) ? new ServerTls(properties, node) : null;
     }
 
-    /** Without authorities, no client is asked for a certificate. The server's own certificate is then an unused placeholder. */
-    private static Path authorities(final Properties properties) {
-        return file(properties, properties.containsKey(AUTHORITIES) ? AUTHORITIES : CERTIFICATE);
+    /** @throws IllegalArgumentException if no client could connect because of the dates of the certificate or the authorities */
+    void checkDates() {
+        TlsConfig.checkDates(certificate, key, authorities);
     }
 
     /** Adds the expiry to the metrics of a node, unless an earlier gateway of that node has. */
@@ -95,8 +101,24 @@ final class ServerTls {
         }
     }
 
+    /** Returns whether clients are asked for a certificate. */
     boolean checksClients() {
-        return clientAuth == ClientAuth.REQUIRE;
+        return clientAuth != ClientAuth.NONE;
+    }
+
+    /** Returns whether the port serves only clients that have a certificate or a login. */
+    boolean authenticates() {
+        return isTlsRequired || clientAuth == ClientAuth.REQUIRE;
+    }
+
+    /** Returns whether the handshake lets clients pass that the {@link LoginGate} must check. */
+    boolean needsLoginGate() {
+        return isTlsRequired && clientAuth != ClientAuth.REQUIRE;
+    }
+
+    /** Returns the setting that names the authorities of clients. */
+    String authoritiesKey() {
+        return clientAuth == ClientAuth.OPTIONAL ? NODE_AUTHORITIES : AUTHORITIES;
     }
 
     /** Returns the context for a new connection. */

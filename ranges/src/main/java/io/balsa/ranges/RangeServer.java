@@ -3,6 +3,7 @@ package io.balsa.ranges;
 import io.balsa.client.ClientConfig;
 import io.balsa.disk.OwnerOnly;
 import io.balsa.monitoring.Logs;
+import io.balsa.node.ListenAddress;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.RaftHost;
 import io.balsa.ranges.client.ConnectedGroups;
@@ -62,6 +63,8 @@ public final class RangeServer implements AutoCloseable {
      */
     public static RangeServer launch(final NodeConfig config, final RangeSettings settings) throws IOException {
         final NodeConfig adapted = HostSettings.adapt(config);
+        // The host checks this, too, but only after the database has changed its files.
+        ListenAddress.of(config);
         settings.memoryWarning(StateMemory.machineBytes(), Runtime.getRuntime().maxMemory())
                 .ifPresent(warning -> {
                     LOG.log(Level.WARNING, warning);

@@ -150,6 +150,21 @@ public final class DataDirectory implements AutoCloseable {
         }
     }
 
+    /** Returns the cluster that the directory of a node or host belongs to, or 0 if any cluster may still use it. Takes no lock. */
+    public static long clusterIdIn(final Disk disk, final Path path) {
+        if (!disk.exists(IdentityFile.pathIn(path))) {
+            return 0;
+        }
+        try {
+            final IdentityFile stored = IdentityFile.readAny(disk, path);
+            return stored.complete() && (stored.isOfHost() || hasTerm(disk, path, stored.identity()))
+                    ? stored.identity().clusterId()
+                    : 0;
+        } catch (final IOException e) {
+            throw unusable(path, e);
+        }
+    }
+
     /** Throws a {@link StorageException} if the directory has a {@link ConflictMark}. */
     public static void refuseConflict(final Disk disk, final Path path) {
         final String conflict = ConflictMark.find(disk, path);

@@ -32,7 +32,7 @@ final class ServeCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         final Properties properties = options.properties();
         final RangeSettings settings = RangeSettings.takeFrom(properties);
-        final NodeConfig config = HostSettings.adapt(NodeConfig.fromProperties(properties));
+        final NodeConfig config = HostSettings.adapt(ServerOptions.configOf(properties, NodeConfig::fromProperties));
         if (options.isCheck()) {
             ServerOptions.checkFiles(config);
             SharedDatabase.checkLibrary();

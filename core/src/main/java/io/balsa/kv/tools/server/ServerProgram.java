@@ -55,7 +55,8 @@ public final class ServerProgram implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         final Properties properties = options.properties();
         final KvGateways gateways = KvGateways.of(properties);
-        final NodeConfig nodeConfig = nodeConfig(properties);
+        final NodeConfig nodeConfig = ServerOptions.configOf(properties, ServerProgram::nodeConfig);
+        gateways.checkPorts(nodeConfig);
         if (options.isCheck()) {
             gateways.check(nodeConfig);
             check(nodeConfig);
