@@ -43,6 +43,7 @@ module io.balsa.core {
     uses io.balsa.kv.KvGateway;
 
     // Internal packages that the gateway for etcd needs
+    exports io.balsa.access to io.balsa.etcd;
     exports io.balsa.codec to io.balsa.etcd;
     exports io.balsa.kv.machine to io.balsa.etcd;
     exports io.balsa.kv.protocol to io.balsa.etcd;

@@ -71,7 +71,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ArchitectureTest {
 
     private static final Map<String, List<String>> ALLOWED = Map.ofEntries(
-            entry("apply", List.of("client", "codec", "disk", "log", "monitoring", "pool", "snapshot", "statemachine")),
+            entry("access", List.of("tls")),
+            entry("apply", List.of("access", "client", "codec", "disk", "log", "monitoring", "pool", "snapshot", "statemachine")),
             entry("archive", List.of("codec", "disk", "log", "snapshot")),
             entry(
                     "backup",
@@ -87,11 +88,11 @@ class ArchitectureTest {
                             "snapshot",
                             "statemachine",
                             "typed")),
-            entry("client", List.of("codec", "link", "monitoring", "tls")),
+            entry("client", List.of("access", "codec", "link", "monitoring", "tls")),
             entry("codec", List.of("consensus")),
             entry("consensus", List.of()),
             entry("disk", List.of()),
-            entry("gateway", List.of("client", "codec", "link", "monitoring", "tls")),
+            entry("gateway", List.of("access", "client", "codec", "link", "monitoring", "tls")),
             entry("link", List.of("codec")),
             // The log asks StateMemory for the limit of direct memory.
             entry("log", List.of("codec", "disk", "monitoring", "statemachine")),
@@ -100,12 +101,13 @@ class ArchitectureTest {
             entry("network", List.of("codec", "link", "monitoring", "tls")),
             entry("pool", List.of()),
             entry("snapshot", List.of("codec", "consensus", "disk")),
-            entry("statemachine", List.of("monitoring", "snapshot")),
+            entry("statemachine", List.of("access", "monitoring", "snapshot")),
             entry("tls", List.of("disk", "monitoring")),
             entry("typed", List.of("client", "monitoring", "snapshot", "statemachine")),
             entry(
                     "node",
                     List.of(
+                            "access",
                             "apply",
                             "archive",
                             "client",
@@ -123,6 +125,7 @@ class ArchitectureTest {
             entry(
                     "kv",
                     List.of(
+                            "access",
                             "archive",
                             "backup",
                             "client",

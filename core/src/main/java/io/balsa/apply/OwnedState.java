@@ -1,5 +1,9 @@
 package io.balsa.apply;
 
+import io.balsa.access.Administrators;
+import io.balsa.access.Administrators.Scope;
+import io.balsa.access.Caller;
+import io.balsa.access.Login;
 import io.balsa.apply.call.MachineCalls;
 import io.balsa.apply.call.ServiceCall;
 import io.balsa.apply.call.ThrownExceptions;
@@ -7,8 +11,10 @@ import io.balsa.apply.progress.ApplyProgress;
 import io.balsa.apply.progress.OpenWork;
 import io.balsa.codec.CommandFrame;
 import io.balsa.statemachine.CommandRejectedException;
+import io.balsa.statemachine.StateGuard;
 import io.balsa.statemachine.StateMachine;
 import io.balsa.statemachine.Timers;
+import java.util.Objects;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
@@ -145,13 +151,25 @@ public final class OwnedState {
         return (refusal != null || reason.isEmpty()) ? refusal : reason;
     }
 
-    /** Returns why a client may not administer the cluster, or null if it may; see {@link StateMachine#checkAdministrator}. */
+    /** Returns why a client may not administer the cluster, or null if it may. */
     public @Nullable String whyNoAdministrator(final long connectionId, final byte[] credentials) {
-        final String user = users().ofConnection(connectionId);
-        if (!users().mayAdminister(user)) {
-            return "this client may not administer the group: user=" + (user.isEmpty() ? "none" : user)
-                    + "; use a certificate whose name is in the host's setting admin.users";
+        final Caller caller = Objects.requireNonNullElse(users().callerOf(connectionId), Caller.ANONYMOUS);
+        return whyNoAdministrator(users().administrators(), caller, credentials);
+    }
+
+    /** Asks the rule, and then {@link StateMachine#checkAdministrator}, which may refuse further callers. */
+    public @Nullable String whyNoAdministrator(final Administrators rule, final Caller sender, final byte[] credentials) {
+        final StateGuard guard = state.rights.machine();
+        final Caller caller = guard != null && guard.isOfMember(credentials) ? Caller.MEMBER : sender;
+        final Login login = guard == null ? Login.NO_USERS : guard.loginOf(caller.user(), credentials, timeMs());
+        if (!rule.allows(Scope.GROUP, caller, login)) {
+            return rule.refusal(caller, login);
         }
+        // The store's own check knows only its root, and would refuse the named users and the members.
+        return login.kind() == Login.Kind.OTHER ? null : whyMachineRefuses(caller.user(), credentials);
+    }
+
+    private @Nullable String whyMachineRefuses(final String user, final byte[] credentials) {
         state.calls.running().begin(ServiceCall.ADMISSION);
         try {
             state.machine.checkAdministrator(user, credentials);

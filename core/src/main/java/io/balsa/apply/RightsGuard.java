@@ -1,5 +1,8 @@
 package io.balsa.apply;
 
+import io.balsa.access.Administrators;
+import io.balsa.access.Administrators.Scope;
+import io.balsa.access.Caller;
 import io.balsa.apply.progress.ApplyProgress;
 import io.balsa.codec.CommandFrame;
 import io.balsa.codec.EntryType;
@@ -106,6 +109,20 @@ public final class RightsGuard {
         }
         final String user = Objects.requireNonNullElse(sessions.ownerOf(sessionId), "");
         return machine.screen(user, progress.commandVersion(), buffer, offset + HEAD_LENGTH, length - HEAD_LENGTH);
+    }
+
+    /** Returns whether the payload of a command's entry is only for administrators. */
+    public boolean needsAdministrator(final DirectBuffer buffer, final int offset, final int length) {
+        return machine != null && machine.needsAdministrator(buffer, offset + HEAD_LENGTH, length - HEAD_LENGTH);
+    }
+
+    /** Returns the refusal for the payload of an entry that {@link #needsAdministrator}, or null. */
+    public StateGuard.@Nullable Denial screen(
+            final Administrators rule, final Caller caller, final DirectBuffer buffer, final int offset) {
+        final StateGuard guard = Objects.requireNonNull(machine);
+        return rule.allows(Scope.STORE, caller, guard.loginOf(caller.user(), buffer, offset + HEAD_LENGTH))
+                ? null
+                : guard.forbidden(progress.commandVersion());
     }
 
     /**

@@ -1,8 +1,10 @@
 package io.balsa.apply;
 
+import io.balsa.access.Administrators;
+import io.balsa.access.Caller;
 import io.balsa.statemachine.StateMachine;
-import java.util.List;
 import java.util.function.LongFunction;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The users of sessions and connections.
@@ -19,8 +21,8 @@ public final class SessionUsers {
     private final int since;
     private final CommandVersion version;
     private final SessionTable sessions;
-    private LongFunction<String> connections = connectionId -> "";
-    private List<String> administrators = List.of();
+    private LongFunction<@Nullable Caller> connections = _ -> Caller.ANONYMOUS;
+    private Administrators administrators = Administrators.DEFAULT;
 
     SessionUsers(final int since, final CommandVersion version, final SessionTable sessions) {
         this.since = since;
@@ -28,18 +30,14 @@ public final class SessionUsers {
         this.sessions = sessions;
     }
 
-    /** Sets the function that returns the user of a connection. By default, connections have no user. */
-    public void useConnections(final LongFunction<String> userByConnectionId) {
-        connections = userByConnectionId;
+    /** Sets the function that returns the caller of a connection, and the node's rule for them. By default, all callers are anonymous. */
+    public void useConnections(final LongFunction<@Nullable Caller> callerByConnectionId, final Administrators rule) {
+        connections = callerByConnectionId;
+        administrators = rule;
     }
 
-    /** Sets the host's {@code admin.users}. If there are none, only the state machine decides who may administer the group. */
-    public void limitAdministrators(final List<String> names) {
-        administrators = names;
-    }
-
-    boolean mayAdminister(final String user) {
-        return administrators.isEmpty() || administrators.contains("*") || administrators.contains(user);
+    public Administrators administrators() {
+        return administrators;
     }
 
     /** Returns whether at least one command version of the state machine supports users. That version does not have to be active. */
@@ -63,6 +61,12 @@ public final class SessionUsers {
 
     /** Returns the user of a connection; empty if it has none or is closed. */
     String ofConnection(final long connectionId) {
+        final Caller caller = callerOf(connectionId);
+        return caller == null ? "" : caller.user();
+    }
+
+    /** Returns null if the connection is closed. */
+    public @Nullable Caller callerOf(final long connectionId) {
         return connections.apply(connectionId);
     }
 }

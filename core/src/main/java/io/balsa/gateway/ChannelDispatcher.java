@@ -222,7 +222,7 @@ final class ChannelDispatcher {
             return Verdict.TAKEN;
         }
         if (channel.isRoot()) {
-            connection.welcome(version);
+            connection.welcome(version, config.clusterId());
         }
         writer.welcome(channel, host.hasGroups());
         return Verdict.TAKEN;

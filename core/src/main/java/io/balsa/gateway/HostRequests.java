@@ -94,7 +94,7 @@ final class HostRequests {
         final CompletableFuture<HostDesk.Answer> result = desk == null
                 ? CompletableFuture.completedFuture(HostDesk.Answer.of(
                         ResponseStatus.QUERY_FAILED, "this node is a RaftNode, not a host of many groups"))
-                : desk.answer(channel.connection().user(), call, maxBytes);
+                : desk.answer(channel.connection().caller(), call, maxBytes);
         final CompletableFuture<Void> unused = result.thenAccept(answer -> {
             finished.add(() -> send(channel, correlationId, answer));
             wakeUp.run();

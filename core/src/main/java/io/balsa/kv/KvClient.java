@@ -384,12 +384,12 @@ public final class KvClient implements AutoCloseable {
      * @throws KvException if the revision is already compacted or does not exist yet
      */
     public void compact(final long toRevision) {
-        KvResponses.revision(commands.apply(KvHistory.compact(toRevision)));
+        KvResponses.administered(commands.apply(KvHistory.compact(toRevision)));
     }
 
     /** Sets how much history the store keeps. */
     public void limitHistory(final HistoryLimits limits) {
-        KvResponses.revision(commands.apply(KvHistory.limit(limits)));
+        KvResponses.administered(commands.apply(KvHistory.limit(limits)));
     }
 
     /**

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads and changes the users and roles of the store. As soon as the rights are enabled, only users with the role {@link KvRights#ROOT} may
- * read or change them.
+ * read or change them. Before that, a cluster with {@code tls.mode=REQUIRED} accepts changes only from the users in {@code admin.users}.
  *
  * <p>The encoded rights must fit into a command and into a response, see {@code max.command.bytes} and {@code max.response.bytes}.
  *
@@ -75,7 +75,7 @@ public final class KvUsers {
             final byte[] rights = KvRightsCodec.encode(change.apply(current.rights()));
             final byte[] command = KvLogins.request(KvRequestLayout.CHANGE_RIGHTS, current.number(), rights);
             try {
-                return KvResponses.revision(commands.apply(command));
+                return KvResponses.administered(commands.apply(command));
             } catch (final KvException e) {
                 if (e.status() != KvStatus.MISMATCH) {
                     throw e;
@@ -179,7 +179,7 @@ public final class KvUsers {
     /** Only command version 6 needs the secret. Returns false while some nodes run a release without gateway tokens. */
     private boolean trySetSecret(final boolean replaces) {
         try {
-            KvResponses.checked(commands.apply(
+            KvResponses.administered(commands.apply(
                     KvLogins.request(KvRequestLayout.SET_SECRET, replaces ? 1 : 0, KvLogins.newToken())));
             return true;
         } catch (final KvException e) {
@@ -192,13 +192,13 @@ public final class KvUsers {
 
     /**
      * Turns the strict policy on or off. It takes effect while the rights are enabled. Under this policy, only the role {@link KvRights#ROOT}
-     * may compact the history and list the leases. Other users may renew only leases whose keys they may write. A lease without keys
+     * may list the leases. Other users may renew only leases whose keys they may write. A lease without keys
      * belongs to the user who has created it.
      *
      * @throws KvException with {@link KvStatus#UNSUPPORTED} while some nodes run a release without this policy
      */
     public void setStrict(final boolean isStrict) {
-        KvResponses.checked(
+        KvResponses.administered(
                 commands.apply(KvLogins.request(KvRequestLayout.SET_STRICT, isStrict ? 1 : 0, new byte[0])));
     }
 

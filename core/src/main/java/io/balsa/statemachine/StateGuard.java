@@ -1,17 +1,19 @@
 package io.balsa.statemachine;
 
+import io.balsa.access.Login;
 import java.util.UUID;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells the node about the rights and the room in a state, see {@link StateMachine#stateGuard}. This interface is internal. The node then gives three more
+ * Tells the node about the rights and the room in a state, see {@link StateMachine#stateGuard}. This interface is internal. The node then gives four more
  * guarantees:
  *
  * <ul>
  *   <li>It never answers with rights older than those that it has already enforced, not even after a restart.
  *   <li>It keeps the commands of unknown clients out of the log.
+ *   <li>It asks for the users of the state before it lets a client administer the cluster or the state.
  *   <li>From the command version {@link #concealsSince} on, each command passes {@link #conceal} before it enters the log.
  * </ul>
  *
@@ -63,6 +65,21 @@ public interface StateGuard {
      */
     @Nullable
     Denial screen(String user, int version, DirectBuffer command, int offset, int length);
+
+    /** Returns what the users say about a client with the credentials of {@link StateMachine#checkAdministrator}, at a time of the cluster. */
+    Login loginOf(String user, byte[] credentials, long nowMs);
+
+    /** Returns whether credentials derive from the {@link #ownKey} of a member. A gateway sends them for a client that it has checked. */
+    boolean isOfMember(byte[] credentials);
+
+    /** Returns whether a command is only for administrators. The result depends only on the bytes, which may be invalid. */
+    boolean needsAdministrator(DirectBuffer command, int offset, int length);
+
+    /** Returns what the users say about the sender of a command that {@link #needsAdministrator}. */
+    Login loginOf(String user, DirectBuffer command, int offset);
+
+    /** Returns the refusal of a command whose sender is no administrator, for the active command version. */
+    Denial forbidden(int version);
 
     /** Returns the first command version that keeps secrets out of the log. Any thread may call this. */
     int concealsSince();

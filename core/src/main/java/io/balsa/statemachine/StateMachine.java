@@ -147,7 +147,10 @@ public interface StateMachine extends AutoCloseable {
 
     /**
      * Checks whether a client may administer the cluster. An administrator may change the members or the leader, and copy the whole state
-     * as a snapshot. Implement this method if the state machine has users. By default, every client is allowed.
+     * as a snapshot. Implement this method if the state machine has users. By default, it refuses no client.
+     *
+     * <p>This method can only refuse. With {@code tls.mode=REQUIRED} or {@code admin.users}, the node calls it only for the users in that
+     * setting, and for the members.
      *
      * <p>The node that gets the request calls this method, so the check uses the current state of that node. The method must not change the
      * state.

@@ -28,9 +28,9 @@ public final class CertificateUser {
 
     private CertificateUser() {}
 
-    /** Returns the user on the other side of a connection whose handshake is complete, or {@link #NONE}. */
-    public static String of(final Channel channel) {
-        return named(channel instanceof TlsSocket socket ? socket.peerCertificate() : null);
+    /** Returns the certificate on the other side of a connection whose handshake is complete, or null for a plain connection. */
+    public static @Nullable X509Certificate certificateOf(final Channel channel) {
+        return channel instanceof TlsSocket socket ? socket.peerCertificate() : null;
     }
 
     /** Returns the user that a verified certificate names, or {@link #NONE}. */

@@ -51,6 +51,15 @@ public final class NodeCertificate {
                         + " alternative names, or check which certificate the node uses";
     }
 
+    /**
+     * Returns whether a certificate names any node of a cluster.
+     *
+     * @hidden only the ports use it
+     */
+    public static boolean isOfCluster(final X509Certificate certificate, final long clusterId) {
+        return hasName(certificate, name -> name.startsWith(PREFIX + clusterId + ":"));
+    }
+
     /** Returns whether a certificate names any node of any cluster. */
     static boolean isOfNode(final X509Certificate certificate) {
         return hasName(certificate, name -> name.startsWith(PREFIX));

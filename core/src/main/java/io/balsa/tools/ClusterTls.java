@@ -7,6 +7,7 @@ import io.balsa.tls.TlsMode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Properties;
 
 /**
@@ -21,6 +22,9 @@ public final class ClusterTls {
     private static final String VARIABLE = "BALSA_TLS";
 
     private static final String FOLDER = "tls";
+
+    /** The name in the certificate of {@link TestAuthority#client}. */
+    private static final String CLIENT = "client";
 
     private ClusterTls() {}
 
@@ -56,13 +60,18 @@ public final class ClusterTls {
         new TestAuthority(clusterFolder.resolve(FOLDER));
     }
 
-    /** Returns the TLS settings of a node. They are empty if its cluster does not use TLS. Issues the node's certificate if necessary. */
-    public static Properties ofNode(final Path clusterFolder, final long clusterId, final int nodeId) {
-        return exists(clusterFolder)
-                ? new TestAuthority(clusterFolder.resolve(FOLDER))
-                        .node(TlsMode.REQUIRED, clusterId, nodeId)
-                        .toProperties()
-                : new Properties();
+    /**
+     * Adds TLS to the settings of a node, if its cluster uses TLS. Issues the node's certificate if necessary. The certificate of the
+     * commands becomes an administrator.
+     */
+    public static void addTo(final Properties settings, final Path clusterFolder, final long clusterId, final int nodeId) {
+        if (exists(clusterFolder)) {
+            settings.putAll(new TestAuthority(clusterFolder.resolve(FOLDER))
+                    .node(TlsMode.REQUIRED, clusterId, nodeId)
+                    .toProperties());
+            final String named = settings.getProperty("admin.users", CLIENT);
+            settings.setProperty("admin.users", List.of(named.split(",", -1)).contains(CLIENT) ? named : named + "," + CLIENT);
+        }
     }
 
     /**

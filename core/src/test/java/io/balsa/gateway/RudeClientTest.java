@@ -70,7 +70,7 @@ class RudeClientTest {
                 ServerSocketChannel listener = ServerSocketChannel.open().bind(new InetSocketAddress("127.0.0.1", 0));
                 RawClient mute = new RawClient((InetSocketAddress) listener.getLocalAddress())) {
             final GatewayConnection connection = open(table, listener.accept(), selector, nothing);
-            connection.welcome(0);
+            connection.welcome(0, 1);
             while (!connection.isWritePending()
                     || connection.claim(ClientFrame.MAX_CONTROL_LENGTH) != SendBuffer.FULL) {
                 writer.pong(connection.channels().root(), 1);

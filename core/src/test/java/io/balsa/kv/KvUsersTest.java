@@ -8,6 +8,7 @@ import io.balsa.client.ReadMode;
 import io.balsa.kv.history.HistoryLimits;
 import io.balsa.kv.machine.KvTokens;
 import io.balsa.kv.protocol.KvCoverage;
+import io.balsa.kv.protocol.KvHistory;
 import io.balsa.kv.protocol.KvLeaseLayout;
 import io.balsa.kv.protocol.KvLogins;
 import io.balsa.kv.protocol.KvRequestLayout;
@@ -248,9 +249,35 @@ class KvUsersTest {
         ann.revokeLease(leaseId);
     }
 
+    /** Older releases let every user compact, and all replicas must agree. */
+    @ParameterizedTest
+    @CsvSource({"8, false, OK", "8, true, PERMISSION_DENIED", "9, false, PERMISSION_DENIED"})
+    void shouldLetOnlyRootCompact(final int version, final boolean isStrict, final KvStatus expected) {
+        kv.raiseVersion(version);
+        final KvClient admin = withoutUser.login("admin", "strong");
+        admin.limitHistory(HistoryLimits.RECENT);
+        admin.put(VALUE, VALUE);
+        admin.users().setStrict(isStrict);
+
+        final byte[] response = command(KvLogins.asUser(token("ann", "secret"), KvHistory.compact(2)));
+
+        assertThat(KvResponses.status(new UnsafeBuffer(response), 0)).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"8, MALFORMED", "9, PERMISSION_DENIED"})
+    void shouldApplyTheRefusalOfANonAdministratorAsAllReplicasDo(final int version, final KvStatus expected) {
+        kv.raiseVersion(version);
+
+        final byte[] response =
+                command(KvLogins.request(KvRequestLayout.REFUSED, KvStatus.PERMISSION_DENIED.code(), new byte[0]));
+
+        assertThat(KvResponses.status(new UnsafeBuffer(response), 0)).isEqualTo(expected);
+    }
+
     @Thorough
     @Test
-    void shouldProtectHistoryAndForeignLeasesOnlyWhenStrict() throws IOException {
+    void shouldProtectForeignLeasesOnlyWhenStrict() throws IOException {
         final KvClient ann = withoutUser.login("ann", "secret");
         final KvClient admin = withoutUser.login("admin", "strong");
         final long own = ann.grantLease(Duration.ofMinutes(1)).id();
@@ -263,7 +290,6 @@ class KvUsersTest {
                         KvPut.of(bytes("config"), VALUE).lease(foreign),
                         KvPut.of(bytes("app/1"), VALUE).lease(shared)));
         final List<Runnable> requests = List.of(
-                () -> ann.compact(2),
                 ann::leases,
                 () -> KvResponses.revision(
                         command(KvLogins.asUser(token("ann", "secret"), KvLeaseLayout.renew(own, foreign)))),

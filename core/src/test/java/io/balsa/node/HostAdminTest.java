@@ -35,25 +35,6 @@ class HostAdminTest extends CountingHosts {
     private static final int GROUPS = 12;
 
     @Test
-    @Thorough
-    void shouldWarnWhenTlsIsOnWithoutAdministrators() {
-        final TestAuthority authority = new TestAuthority(directory.resolve("tls"));
-
-        start(1, settings -> settings.tls(authority.node(TlsMode.REQUIRED, 45, 1)));
-
-        assertThat(events.linesWith("admin.users is not set")).hasSize(1);
-    }
-
-    @Test
-    void shouldWarnWhenAdministrationIsOpen() {
-        start(1, settings -> settings);
-        new SteppedCluster(settings -> settings.adminUsers("anna")).close();
-
-        assertThat(events.linesWith("admin.users is not set")).hasSize(1);
-        assertThat(events.linesWith("node 1 ignores admin.users")).hasSize(1);
-    }
-
-    @Test
     void shouldListButRefuseAllChangesByDefault() {
         start(1, settings -> settings.set(NodeSetting.MAX_RESPONSE_BYTES, 1024));
         hosts.create(IntStream.concat(IntStream.range(0, 70), IntStream.of(Integer.MAX_VALUE)), 1);
@@ -73,7 +54,6 @@ class HostAdminTest extends CountingHosts {
     void shouldAcceptOnlyTheNamedCertificates() {
         final TestAuthority authority = new TestAuthority(directory.resolve("tls"));
         start(1, settings -> settings.adminUsers("anna, deploy").tls(authority.node(TlsMode.REQUIRED, 45, 1)));
-        assertThat(events.linesWith("admin.users is not set")).isEmpty();
         final ClientConfig.Builder config = ClientConfig.builder().members(hosts.clientAddresses());
 
         HostAdmin.of(config.tls(authority.issue(TlsMode.REQUIRED, "deploy")).build())

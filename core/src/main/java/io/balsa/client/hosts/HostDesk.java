@@ -1,5 +1,6 @@
 package io.balsa.client.hosts;
 
+import io.balsa.access.Caller;
 import io.balsa.client.ResponseStatus;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CompletableFuture;
@@ -28,10 +29,9 @@ public interface HostDesk {
     /**
      * Starts a {@link HostCall}. The future never fails.
      *
-     * @param user the name in the client's certificate; empty if there is none
      * @param maxBytes limit for the body of the answer
      */
-    CompletableFuture<Answer> answer(String user, byte[] call, int maxBytes);
+    CompletableFuture<Answer> answer(Caller caller, byte[] call, int maxBytes);
 
     /** Returns why a group is not served although the host has a replica of it; null if the host has none. */
     @Nullable

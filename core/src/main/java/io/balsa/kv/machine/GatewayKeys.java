@@ -2,6 +2,7 @@ package io.balsa.kv.machine;
 
 import io.balsa.kv.protocol.KvLogins;
 import java.nio.ByteBuffer;
+import java.security.MessageDigest;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.UUID;
@@ -14,6 +15,8 @@ import java.util.UUID;
  */
 public final class GatewayKeys {
     private static final int THIS_NODE = 0;
+    /** No user has an empty alias. */
+    private static final byte[] NO_USER = {};
 
     private final UUID own = UUID.randomUUID();
     private volatile Map<Integer, UUID> byNode = Map.of(THIS_NODE, own);
@@ -31,6 +34,16 @@ public final class GatewayKeys {
         final Map<Integer, UUID> changed = new HashMap<>(byNode);
         changed.put(peerId, key);
         byNode = changed;
+    }
+
+    byte[] memberToken() {
+        return token(own, NO_USER);
+    }
+
+    /** Returns whether a token is the {@link #memberToken} of this node or of a peer. */
+    boolean isOfMember(final byte[] token) {
+        return token.length == KvLogins.TOKEN_LENGTH
+                && byNode.values().stream().anyMatch(key -> MessageDigest.isEqual(token, token(key, NO_USER)));
     }
 
     /** Returns the token with which the owner of a key acts for the user of an alias. */

@@ -72,6 +72,10 @@ final class GatewayTokens {
         return ownTokens.get(user);
     }
 
+    byte[] memberToken() {
+        return keys.memberToken();
+    }
+
     @Nullable
     String userOf(final byte[] alias) {
         return users.get(ByteBuffer.wrap(alias));

@@ -132,7 +132,7 @@ public final class KvAccess {
      */
     public KvStatus admit(final String certified, final int version, final long nowMs, final boolean isQuery) {
         if (request.operation() == KvRequestLayout.REFUSED) {
-            return KvDenials.statusOf(request.argument());
+            return KvDenials.statusOf(request.argument(), version);
         }
         final boolean hasToken = request.operation() == KvRequestLayout.AS_USER;
         hasGatewayToken = false;
@@ -143,7 +143,7 @@ public final class KvAccess {
         if (!hasToken) {
             return switch (request.operation()) {
                 case KvRequestLayout.LOGIN, KvRequestLayout.SALT, KvRequestLayout.ALARMS -> KvStatus.OK;
-                default -> admit(certified);
+                default -> callers.isUser(certified) ? permit(certified, version) : KvStatus.USER_REQUIRED;
             };
         }
         final byte[] token = new byte[request.keyLength()];
@@ -172,16 +172,12 @@ public final class KvAccess {
         if (request.operation() == KvRequestLayout.REPLACE_KEY && tokens.isRetired(stored)) {
             return KvStatus.PERMISSION_DENIED;
         }
-        return permit(user);
+        return permit(user, version);
     }
 
-    private KvStatus admit(final String certified) {
-        return callers.isUser(certified) ? permit(certified) : KvStatus.USER_REQUIRED;
-    }
-
-    private KvStatus permit(final String user) {
+    private KvStatus permit(final String user, final int version) {
         currentUser = user;
-        return permits.allows(callers.rights(), user, isStrict) ? KvStatus.OK : KvStatus.PERMISSION_DENIED;
+        return permits.allows(callers.rights(), user, isStrict, version) ? KvStatus.OK : KvStatus.PERMISSION_DENIED;
     }
 
     /** Returns whether the sender of the current request may read all keys. */
@@ -224,9 +220,7 @@ public final class KvAccess {
         if (!callers.isEnabled()) {
             return;
         }
-        final String user = token.length == 0 && callers.isUser(certified)
-                ? certified
-                : callers.userOfCredentials(certified, token, nowMs);
+        final String user = callers.userOfCredentials(certified, token, nowMs);
         if (user == null) {
             throw new CommandRejectedException(
                     "administration needs a user with the role " + KvRights.ROOT + "; log in, for example with --user");

@@ -2,6 +2,7 @@ package io.balsa.kv.machine;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.balsa.access.Login;
 import io.balsa.kv.KvPassword;
 import io.balsa.kv.KvRange;
 import io.balsa.kv.KvRights;
@@ -111,12 +112,31 @@ public final class KvCallers {
         return user == null && certified.isEmpty() ? gateways.userOf(stored) : user;
     }
 
-    /** Returns the user of a client's token, or of a {@link KvLogins#proof}; null if it is not valid. */
+    /** Returns the user of a client's token, of a {@link KvLogins#proof}, or without either of its certificate; null if there is none. */
     @Nullable
     String userOfCredentials(final String certified, final byte[] credentials, final long nowMs) {
+        if (credentials.length == 0 && isUser(certified)) {
+            return certified;
+        }
         return credentials.length > NAME_OFFSET
                 ? provenUser(false, credentials, false, nowMs)
                 : userOf(certified, stored(credentials), nowMs);
+    }
+
+    /** Returns what the users say about a client, see {@link #userOfCredentials}. */
+    public Login loginOf(final String certified, final byte[] credentials, final long nowMs) {
+        if (!isEnabled()) {
+            return Login.NO_USERS;
+        }
+        final String user = userOfCredentials(certified, credentials, nowMs);
+        return user == null
+                ? new Login(Login.Kind.OTHER, "")
+                : new Login(rights.isRoot(user) ? Login.Kind.ROOT : Login.Kind.OTHER, user);
+    }
+
+    /** Returns the credentials with which a gateway acts as a member, even over a plain connection. Never give them to a client. */
+    public byte[] memberToken() {
+        return gateways.memberToken();
     }
 
     /** Returns the user of a token that is still stored, or null. */

@@ -1,5 +1,6 @@
 package io.balsa.kv.machine;
 
+import io.balsa.access.Login;
 import io.balsa.kv.KvStateMachine;
 import io.balsa.kv.KvStatus;
 import io.balsa.kv.protocol.KvDenials;
@@ -130,11 +131,53 @@ public record KvGuard(
     }
 
     @Override
+    public Login loginOf(final String user, final byte[] credentials, final long nowMs) {
+        return store.parts().access.callers().loginOf(user, credentials, nowMs);
+    }
+
+    @Override
+    public Login loginOf(final String user, final DirectBuffer command, final int offset) {
+        final int length = KvRequestLayout.operation(command, offset) == KvRequestLayout.AS_USER ? KvLogins.TOKEN_LENGTH : 0;
+        // An expired token is refused when the command is applied, with the status that makes its client log in again.
+        return loginOf(user, KvCallers.bytes(command, offset + KvRequestLayout.HEADER_LENGTH, length), Long.MIN_VALUE);
+    }
+
+    @Override
+    public boolean isOfMember(final byte[] credentials) {
+        return keys.isOfMember(credentials);
+    }
+
+    @Override
+    public boolean needsAdministrator(final DirectBuffer command, final int offset, final int length) {
+        return switch (innerOperation(command, offset, length)) {
+            case KvRequestLayout.COMPACT,
+                    KvRequestLayout.LIMIT_HISTORY,
+                    KvRequestLayout.CHANGE_RIGHTS,
+                    KvRequestLayout.SET_STRICT,
+                    KvRequestLayout.SET_SECRET,
+                    KvRequestLayout.RAISE_ALARM,
+                    KvRequestLayout.DISARM_ALARM ->
+                // A wrapper of the store may have commands of its own.
+                request.wrap(command, offset, length) == KvStatus.OK;
+            default -> false;
+        };
+    }
+
+    @Override
+    public Denial forbidden(final int version) {
+        return KvDenials.forbidden(version);
+    }
+
+    private static int innerOperation(final DirectBuffer command, final int offset, final int length) {
+        final int operation = length > 0 ? KvRequestLayout.operation(command, offset) : 0;
+        return operation == KvRequestLayout.AS_USER && length > WRAPPER_LENGTH
+                ? KvRequestLayout.operation(command, offset + WRAPPER_LENGTH)
+                : operation;
+    }
+
+    @Override
     public boolean changesRights(final DirectBuffer command, final int offset, final int length) {
-        int operation = length > 0 ? KvRequestLayout.operation(command, offset) : 0;
-        if (operation == KvRequestLayout.AS_USER && length > WRAPPER_LENGTH) {
-            operation = KvRequestLayout.operation(command, offset + WRAPPER_LENGTH);
-        }
+        final int operation = innerOperation(command, offset, length);
         return operation == KvRequestLayout.CHANGE_RIGHTS
                 || operation == KvRequestLayout.SET_STRICT
                 || operation == KvRequestLayout.SET_SECRET;

@@ -44,7 +44,7 @@ final class KvPermits {
     }
 
     /** Returns whether a user may execute the current request. An operation that is not listed here needs the role root. */
-    boolean allows(final KvRights rights, final String user, final boolean isStrictNow) {
+    boolean allows(final KvRights rights, final String user, final boolean isStrictNow, final int version) {
         isStrict = isStrictNow;
         if (rights.isRoot(user)) {
             return true;
@@ -68,7 +68,8 @@ final class KvPermits {
             case KvRequestLayout.LEASE_REVOKE -> ownsLease(rights, user, request.argument(), true);
             case KvRequestLayout.LEASE -> ownsLease(rights, user, request.argument(), false);
             case KvRequestLayout.LEASE_RENEW -> !isStrict || ownsRenewedLeases(rights, user);
-            case KvRequestLayout.COMPACT, KvRequestLayout.LEASES -> !isStrict;
+            case KvRequestLayout.COMPACT -> !isStrict && version < KvRequestLayout.ADMINISTRATORS_SINCE;
+            case KvRequestLayout.LEASES -> !isStrict;
             case KvRequestLayout.LEASE_GRANT,
                     KvRequestLayout.LOGIN,
                     KvRequestLayout.REPLACE_KEY,

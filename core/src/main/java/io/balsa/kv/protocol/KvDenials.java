@@ -9,10 +9,10 @@ import java.util.stream.Stream;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** The refusals for commands of unknown clients, see {@link io.balsa.kv.machine.KvCallers#identify}. Threading: stateless. */
+/** The refusals for commands that the leader keeps out of the log, see {@link io.balsa.kv.machine.KvGuard}. Threading: stateless. */
 public final class KvDenials {
     private static final Map<KvStatus, Denial> ALL = Stream.of(
-                    KvStatus.USER_REQUIRED, KvStatus.INVALID_TOKEN, KvStatus.WRONG_PASSWORD)
+                    KvStatus.USER_REQUIRED, KvStatus.INVALID_TOKEN, KvStatus.WRONG_PASSWORD, KvStatus.PERMISSION_DENIED)
             .collect(Collectors.toUnmodifiableMap(Function.identity(), KvDenials::create));
 
     private KvDenials() {}
@@ -23,11 +23,20 @@ public final class KvDenials {
     }
 
     /** Returns the status for the argument of {@link KvRequestLayout#REFUSED}. It is never {@link KvStatus#OK}. */
-    public static KvStatus statusOf(final long code) {
+    public static KvStatus statusOf(final long code, final int version) {
         return ALL.keySet().stream()
-                .filter(status -> status.code() == code)
+                .filter(status -> status.code() == code && exists(status, version))
                 .findAny()
                 .orElse(KvStatus.MALFORMED);
+    }
+
+    /** Returns the refusal for a sender that is no administrator. */
+    public static Denial forbidden(final int version) {
+        return create(exists(KvStatus.PERMISSION_DENIED, version) ? KvStatus.PERMISSION_DENIED : KvStatus.USER_REQUIRED);
+    }
+
+    private static boolean exists(final KvStatus status, final int version) {
+        return status != KvStatus.PERMISSION_DENIED || version >= KvRequestLayout.ADMINISTRATORS_SINCE;
     }
 
     private static Denial create(final KvStatus status) {

@@ -79,6 +79,8 @@ public final class KvRequestLayout {
     public static final int CONCEALED_SINCE = 7;
     /** First command version with {@link #trimsHistory}. */
     public static final int TRIMS_SINCE = 8;
+    /** First command version in which only the role root may compact, and {@link #REFUSED} can say that the sender is no administrator. */
+    public static final int ADMINISTRATORS_SINCE = 9;
     /** Number of bytes before the key. */
     public static final int HEADER_LENGTH = 16;
     /** Maximum length of a key in bytes. */
@@ -146,7 +148,7 @@ public final class KvRequestLayout {
     public static final int OWN_RIGHTS = 29;
     /** Turns the strict policy on or off, see {@link io.balsa.kv.KvUsers#setStrict}. */
     public static final int SET_STRICT = 40;
-    /** Stands in the log for a command that the leader has refused because its sender is unknown. */
+    /** Stands in the log for a command that the leader has refused because of its sender. */
     public static final int REFUSED = 41;
 
     /** Sets the source of the gateway tokens. Changes nothing from {@link #CONCEALED_SINCE} on. */

@@ -1,5 +1,6 @@
 package io.balsa.kv.protocol;
 
+import io.balsa.access.Administrators;
 import io.balsa.disk.PathText;
 import io.balsa.kv.KvDelete;
 import io.balsa.kv.KvException;
@@ -19,6 +20,22 @@ public final class KvResponses {
      */
     public static long revision(final byte[] response) {
         return KvResultLayout.revision(checked(response));
+    }
+
+    /** Like {@link #revision}, for a command that is only for administrators. A refusal says how to become one. */
+    public static long administered(final byte[] response) {
+        try {
+            return revision(response);
+        } catch (final KvException e) {
+            if (e.status() != KvStatus.PERMISSION_DENIED && e.status() != KvStatus.USER_REQUIRED) {
+                throw e;
+            }
+            throw new KvException(
+                    e.status(),
+                    e.revision(),
+                    "only an administrator may do this; nothing was changed. If users are enabled, log in as a user with"
+                            + " the role root. Otherwise " + Administrators.ADVICE);
+        }
     }
 
     /**

@@ -403,22 +403,6 @@ public final class NodeEvents {
                 config.members());
     }
 
-    public static void administratorsUnset(final int nodeId) {
-        log(
-                System.Logger.Level.WARNING,
-                "admin.users is not set on host {0}: any client may change the members of a group and copy its state,"
-                        + " unless the state machine refuses; set it to the names in the TLS certificates of the administrators",
-                nodeId);
-    }
-
-    public static void administratorsIgnored(final int nodeId) {
-        log(
-                System.Logger.Level.WARNING,
-                "node {0} ignores admin.users, which is for hosts: any client may change the members and copy the state, unless"
-                        + " the state machine refuses; enable the users of the store, or override checkAdministrator",
-                nodeId);
-    }
-
     public static void replicaFailed(final int nodeId, final Throwable error) {
         final StringWriter trace = new StringWriter();
         error.printStackTrace(new PrintWriter(trace));

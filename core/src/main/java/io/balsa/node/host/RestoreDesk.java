@@ -1,5 +1,6 @@
 package io.balsa.node.host;
 
+import io.balsa.access.Caller;
 import io.balsa.client.ResponseStatus;
 import io.balsa.client.hosts.HostDesk.Answer;
 import io.balsa.client.hosts.RestoreCall;
@@ -14,6 +15,7 @@ import io.balsa.monitoring.Logs;
 import io.balsa.node.NodeSetting;
 import io.balsa.node.restore.ReplicaReplay;
 import io.balsa.node.restore.RestoreFiles;
+import io.balsa.node.settings.PartSettings;
 import io.balsa.snapshot.SnapshotHead;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -75,8 +77,8 @@ final class RestoreDesk implements AutoCloseable {
         delete(folder);
     }
 
-    /** The caller has checked that the user is an administrator. */
-    synchronized CompletableFuture<Answer> answer(final String user, final RestoreCall call, final int maxBytes) {
+    /** The caller must be an administrator of the host. */
+    synchronized CompletableFuture<Answer> answer(final Caller caller, final RestoreCall call, final int maxBytes) {
         Run run = runs.get(call.groupId());
         final boolean isOwn = run != null && run.last.token() == call.token();
         if (call.step() == Step.RELEASE) {
@@ -91,7 +93,7 @@ final class RestoreDesk implements AutoCloseable {
             if (!run.result.isDone()) {
                 throw new IllegalStateException("the previous step has not ended: step=" + run.last.step());
             }
-            run.result = begin(user, call, run, maxBytes);
+            run.result = begin(caller, call, run, maxBytes);
             run.last = call;
         }
         run.usedNs = host.environment().clock().nanoTime();
@@ -122,7 +124,7 @@ final class RestoreDesk implements AutoCloseable {
     }
 
     private CompletableFuture<byte[]> begin(
-            final String user, final RestoreCall call, final Run run, final int maxBytes) {
+            final Caller caller, final RestoreCall call, final Run run, final int maxBytes) {
         final RestoreFiles files = run.files;
         return switch (call.step()) {
             case CLAIM, CHECK, RELEASE -> CompletableFuture.completedFuture(NOTHING);
@@ -149,7 +151,7 @@ final class RestoreDesk implements AutoCloseable {
                 groups.whileStopped(
                         call.groupId(),
                         source -> blocking(() -> new ReplicaReplay(files, call.groupId(), source)
-                                .run(user)
+                                .run(PartSettings.administrators(host.config()), caller)
                                 .getBytes(StandardCharsets.UTF_8)));
             case READ -> blocking(() -> files.read(call.position(), maxBytes));
         };

@@ -1,5 +1,7 @@
 package io.balsa.node.replica;
 
+import io.balsa.access.Administrators;
+import io.balsa.access.Caller;
 import io.balsa.apply.ApplyAgent;
 import io.balsa.apply.ReadQueue;
 import io.balsa.apply.SessionTable;
@@ -7,8 +9,8 @@ import io.balsa.apply.WitnessMachine;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeSetting;
 import io.balsa.statemachine.StateMachine;
-import java.util.List;
 import java.util.function.LongFunction;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The state machine of a replica that does not run yet. Loading its snapshot may take long, so that is a step of its own. A
@@ -49,10 +51,9 @@ public final class StartingState {
         recovery.loadSnapshot(apply);
     }
 
-    /** Sets the users of the connections, and the host's {@code admin.users}. Called before the replica's first turn. */
-    public void useUsers(final LongFunction<String> userOfConnection, final List<String> administrators) {
-        apply.state().users().useConnections(userOfConnection);
-        apply.state().users().limitAdministrators(administrators);
+    /** Sets the callers of the connections, and who may administer. Called before the replica's first turn. */
+    public void useCallers(final LongFunction<@Nullable Caller> callerOfConnection, final Administrators rule) {
+        apply.state().users().useConnections(callerOfConnection, rule);
     }
 
     public NodeRecovery recovery() {

@@ -1,5 +1,7 @@
 package io.balsa.node.restore;
 
+import io.balsa.access.Administrators;
+import io.balsa.access.Caller;
 import io.balsa.apply.AppliedSnapshot;
 import io.balsa.apply.ApplyAgent;
 import io.balsa.apply.ChildGroup;
@@ -149,6 +151,12 @@ public final class LogReplay implements EntryConsumer, AutoCloseable {
 
     Splits splits() {
         return apply.state().splits();
+    }
+
+    /** Returns why a caller without credentials may not copy this state, or null. */
+    @Nullable
+    String whyNoAdministrator(final Administrators rule, final Caller caller) {
+        return apply.state().whyNoAdministrator(rule, caller, new byte[0]);
     }
 
     /** Discards the part that the last entry has handed to a new group. */

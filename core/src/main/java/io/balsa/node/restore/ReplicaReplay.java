@@ -1,5 +1,7 @@
 package io.balsa.node.restore;
 
+import io.balsa.access.Administrators;
+import io.balsa.access.Caller;
 import io.balsa.apply.ChildGroup;
 import io.balsa.apply.Split;
 import io.balsa.codec.EntryFrame;
@@ -7,6 +9,7 @@ import io.balsa.codec.EntryType;
 import io.balsa.codec.SplitVerdict;
 import io.balsa.snapshot.SnapshotCopy;
 import io.balsa.snapshot.SnapshotReader;
+import io.balsa.statemachine.CommandRejectedException;
 import io.balsa.statemachine.StateMachine;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -62,9 +65,9 @@ public final class ReplicaReplay {
     /**
      * Writes the backup. Returns a warning, for example about the entries that it leaves out, or an empty text.
      *
-     * @param user must pass {@link StateMachine#checkAdministrator}, as for any backup
+     * @param caller must be an administrator of the group, as for any backup
      */
-    public String run(final String user) throws IOException {
+    public String run(final Administrators rule, final Caller caller) throws IOException {
         files.disk().createDirectories(files.folder());
         try (SnapshotReader snapshot = source.openSnapshot()) {
             if (snapshot != null) {
@@ -79,11 +82,11 @@ public final class ReplicaReplay {
                             snapshot.head().index(), snapshot.head().term());
             final Set<Long> refused =
                     refusalsIn(snapshot == null ? 1 : snapshot.head().index() + 1, lastIndex);
-            final long splitIndex = tryWrite(snapshot, lastIndex, refused, user);
+            final long splitIndex = tryWrite(snapshot, lastIndex, refused, rule, caller);
             if (splitIndex == 0) {
                 return whyNoBackup;
             }
-            tryWrite(snapshot, splitIndex - 1, refused, user);
+            tryWrite(snapshot, splitIndex - 1, refused, rule, caller);
             return "the entries " + splitIndex + " to " + lastIndex
                     + " are left out. The first one splits the group, but"
                     + " this host lacks the new group. So the backup still contains the part of that group"
@@ -109,7 +112,7 @@ public final class ReplicaReplay {
 
     /** Returns 0, or the index of a split whose part would be lost. */
     private long tryWrite(
-            final @Nullable SnapshotReader snapshot, final long lastIndex, final Set<Long> refused, final String user)
+            final @Nullable SnapshotReader snapshot, final long lastIndex, final Set<Long> refused, final Administrators rule, final Caller caller)
             throws IOException {
         final Path folder = files.folder().resolve("replay");
         final StateMachine machine = source.newMachine();
@@ -122,7 +125,10 @@ public final class ReplicaReplay {
                     replay.appliedIndex() + 1, lastIndex, (index, frames, at) -> tryApply(replay, index, frames, at))) {
                 return replay.appliedIndex();
             }
-            machine.checkAdministrator(user, new byte[0]);
+            final String refusal = replay.whyNoAdministrator(rule, caller);
+            if (refusal != null) {
+                throw new CommandRejectedException(refusal);
+            }
             whyNoBackup = machine.whyNoBackup();
             SnapshotCopy.copy(
                     files.disk(),

@@ -225,7 +225,7 @@ class CertificateUsersTest {
     void shouldShowWhoChangedAKey() {
         start(config(TlsMode.REQUIRED));
         final KvClient ann = client("ann");
-        ann.users().putUser("bob", "secret");
+        client("admin").users().putUser("bob", "secret");
         ann.put(KEY, VALUE);
         ann.put(VALUE, VALUE);
         client("admin").compareAndSet(KEY, KEY, KEY);
@@ -252,7 +252,7 @@ class CertificateUsersTest {
                 .set(NodeSetting.LOG_TAIL_ENTRIES, 0)
                 .set(NodeSetting.SNAPSHOT_RETAINED, 1));
         final KvClient ann = client("ann");
-        ann.users().putUser("bob", "secret");
+        client("admin").users().putUser("bob", "secret");
         final KvClient bob = ann.login("bob", "secret");
         final long oldIndex = ann.put(KEY, VALUE).version();
         for (int i = 0; i < 100; i++) {
@@ -277,6 +277,7 @@ class CertificateUsersTest {
                 .nodeId(1)
                 .members(member)
                 .dataDirectory(data)
+                .adminUsers("admin")
                 .tls(authority.node(mode, CLUSTER_ID, 1));
     }
 

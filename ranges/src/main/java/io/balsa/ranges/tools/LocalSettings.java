@@ -109,7 +109,7 @@ record LocalSettings(Path folder) {
             if (usesTls) {
                 ClusterTls.create(folder);
             }
-            settings.putAll(ClusterTls.ofNode(folder, clusterId, id));
+            ClusterTls.addTo(settings, folder, clusterId, id);
             OwnerOnly.createDirectories(folderOf(id));
             PropertyFiles.store(fileOf(id), settings);
         }

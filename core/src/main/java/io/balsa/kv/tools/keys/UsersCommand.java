@@ -25,7 +25,7 @@ import picocli.CommandLine.Parameters;
         synopsisSubcommandLabel = "[COMMAND]")
 public final class UsersCommand implements Callable<Integer> {
     private static final String STRICT =
-            "only the role root may compact, list leases, and use the leases of other users";
+            "only the role root may list leases, and use the leases of other users";
 
     @Mixin
     private final StoreOption store;

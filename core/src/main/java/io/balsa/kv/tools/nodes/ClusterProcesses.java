@@ -379,7 +379,7 @@ public final class ClusterProcesses extends ClusterFolder {
         if (node.isWitness()) {
             WitnessSettings.applyTo(settings);
         }
-        settings.putAll(ClusterTls.ofNode(folder(), clusterId(), node.member().nodeId()));
+        ClusterTls.addTo(settings, folder(), clusterId(), node.member().nodeId());
         settings.setProperty("cluster.id", Long.toString(clusterId()));
         settings.setProperty("node.id", Integer.toString(node.member().nodeId()));
         settings.setProperty("members", membersText());
