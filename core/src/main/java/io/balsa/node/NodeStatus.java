@@ -84,6 +84,14 @@ public final class NodeStatus {
         return published.stateAgeNs();
     }
 
+    /**
+     * Returns whether the state contains everything that the node can have served before its start. That needs contact with a leader once.
+     * Until then, the node answers no local query from its state. A service that reads its state machine directly should wait, too.
+     */
+    public boolean isRebuilt() {
+        return published.isRebuilt();
+    }
+
     /** Returns whether this leader rejects writes, because its state is full, or its disk or the disks of a majority are full or broken. */
     public boolean rejectsWrites() {
         return published.rejectsWrites();

@@ -78,6 +78,7 @@ public final class PublishedStatus {
     private final NanoClock clock;
     private final StateAge stateAge;
     private volatile boolean rejectsWrites;
+    private volatile boolean isRebuilt;
     private volatile Impairment.@Nullable Cause cause;
     private volatile long impairedSinceNs;
     private volatile @Nullable ReplicaLog log;
@@ -105,6 +106,14 @@ public final class PublishedStatus {
     /** See {@link StateAge#onCurrent}. */
     public void onCurrent(final AtomicLong watchedAtNs, final boolean staysCurrent) {
         stateAge.onCurrent(watchedAtNs, staysCurrent);
+    }
+
+    public boolean isRebuilt() {
+        return isRebuilt;
+    }
+
+    public void onRebuilt(final boolean isNowRebuilt) {
+        isRebuilt = isNowRebuilt;
     }
 
     public boolean rejectsWrites() {

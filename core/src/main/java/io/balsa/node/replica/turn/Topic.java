@@ -15,6 +15,7 @@ public enum Topic {
     SNAPSHOTS,
     ADMIN,
     APPLY,
+    REBUILD,
     FOLLOWERS,
     GATE,
     TIMERS,
