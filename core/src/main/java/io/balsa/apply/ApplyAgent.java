@@ -10,7 +10,9 @@ import io.balsa.client.EgressRing;
 import io.balsa.client.request.WaitReason;
 import io.balsa.log.LogCursor;
 import io.balsa.statemachine.ApplyException;
+import io.balsa.statemachine.Renumbering;
 import io.balsa.statemachine.StateMachine;
+import java.util.List;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.NanoClock;
@@ -322,6 +324,21 @@ public final class ApplyAgent implements Agent {
     /** Returns whether any command version of the state machine supports users. Any thread may call this. */
     public boolean knowsUsers() {
         return state.users.areKnown();
+    }
+
+    /** Returns whether a restored state waits for its {@link Renumbering}. Any thread may call this. */
+    public boolean awaitsRenumbering() {
+        return state.renumbering.isDue();
+    }
+
+    /** Returns whether that state must also wait for a newer command version. Any thread may call this. */
+    public boolean isRenumberingBlocked() {
+        return awaitsRenumbering() && commandVersion() < state.renumbering.sinceVersion();
+    }
+
+    /** Returns the ids of the groups that have split off from this one. Any thread may call this. */
+    public List<Integer> childIds() {
+        return state.splits.children().stream().map(ChildGroup::groupId).toList();
     }
 
     /** Returns the mark for a call from the duty cycle to the service. During a turn, the watched mark belongs to the apply thread. */

@@ -9,6 +9,7 @@ import io.balsa.apply.timer.TimerSet;
 import io.balsa.codec.sbe.entry.TimeEntryDecoder;
 import io.balsa.log.LogCursor;
 import io.balsa.monitoring.Logs;
+import io.balsa.statemachine.Renumbering;
 import io.balsa.statemachine.StateMachine;
 import io.balsa.statemachine.StateMemory;
 import io.balsa.statemachine.TimedStateMachine;
@@ -35,6 +36,7 @@ final class ReplicatedClock implements Timers {
     private final ApplyProgress progress;
     private final long maxTimers;
     private TimerSet timers = NO_TIMERS;
+    private Renumbering renumbering = Renumbering.NONE;
     private long expiryTerm;
     private boolean hasWarned;
 
@@ -56,6 +58,11 @@ final class ReplicatedClock implements Timers {
         }
     }
 
+    /** Lets a restored state raise its numbers at its first time entry. */
+    void beforeTimers(final Renumbering ofState) {
+        renumbering = ofState;
+    }
+
     /**
      * Sets the clock to the time in an entry, and handles at most one expired timer. So the node can handle messages between two timers,
      * even if a million timers are due.
@@ -68,6 +75,9 @@ final class ReplicatedClock implements Timers {
         final TimeEntryDecoder entry =
                 scratch.timeEntry.wrapAndApplyHeader(cursor.buffer(), cursor.payloadOffset(), scratch.header);
         progress.timeMs(Math.max(timeMs(), entry.timeMs()));
+        if (renumbering.isDue() && progress.commandVersion() >= renumbering.sinceVersion()) {
+            renumbering.run(cursor.index(), timeMs());
+        }
         final TimerQueue.Step step = ownTimers().advance(timeMs());
         if (step != TimerQueue.Step.EXPIRED) {
             return step == TimerQueue.Step.DONE;

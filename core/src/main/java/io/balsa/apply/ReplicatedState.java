@@ -4,6 +4,7 @@ import io.balsa.apply.call.CallScratch;
 import io.balsa.apply.call.MachineCalls;
 import io.balsa.apply.disk.DiskState;
 import io.balsa.apply.progress.ApplyProgress;
+import io.balsa.statemachine.Renumbering;
 import io.balsa.statemachine.StateGuard;
 import io.balsa.statemachine.StateHash;
 import io.balsa.statemachine.StateMachine;
@@ -25,6 +26,7 @@ final class ReplicatedState {
     final SessionCalls sessionCalls;
     final Splits splits;
     final RightsGuard rights;
+    final Renumbering renumbering;
     final SessionUsers users;
     final StateHashes hashes;
 
@@ -40,7 +42,9 @@ final class ReplicatedState {
         final StateGuard guard = machine.stateGuard();
         hashes = new StateHashes(machine, calls);
         version = new CommandVersion(machine.commandVersion(), progress);
+        renumbering = guard == null ? Renumbering.NONE : guard.renumbering();
         clock = new ReplicatedClock(machine, calls);
+        clock.beforeTimers(renumbering);
         events = new SessionEvents(sessions, calls);
         sessionCalls = new SessionCalls(machine, calls, version, events);
         sessions.report(sessionCalls);

@@ -30,7 +30,7 @@ public final class Splits {
     private final SessionTable sessions;
     private final ReplicatedClock clock;
     private int ownId = NO_GROUP;
-    private List<ChildGroup> children = List.of();
+    private volatile List<ChildGroup> children = List.of();
 
     /** The indexes of the commands whose splits are known to be refused. */
     private Set<Long> refused = Set.of();
@@ -133,7 +133,7 @@ public final class Splits {
         children = loaded;
     }
 
-    /** Returns the groups that this group has created, oldest first. */
+    /** Returns the groups that this group has created, oldest first. Any thread may call this. */
     public List<ChildGroup> children() {
         return children;
     }

@@ -115,6 +115,7 @@ public final class StateSnapshots {
                 state.sessions.limitResponses(head.maxResponseBytes());
                 loadMachine(snapshot);
             }
+            state.renumbering.onLoaded(head.index());
             applier.onRestored();
             state.calls.exceptions().onRestored(head.index());
             progress.onApplied(head.index(), head.term());

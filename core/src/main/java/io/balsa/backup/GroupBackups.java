@@ -4,6 +4,7 @@ import io.balsa.client.ClientConfig;
 import io.balsa.client.HostCalls;
 import io.balsa.disk.Disk;
 import io.balsa.disk.FileDisk;
+import io.balsa.node.restore.Numbering;
 import io.balsa.snapshot.SnapshotCopy;
 import io.balsa.snapshot.SnapshotFile;
 import java.nio.file.Path;
@@ -92,13 +93,14 @@ public final class GroupBackups {
     /**
      * Creates a group from a backup, under any id that no group has now. That may be the id of a removed group. Returns when the group has a
      * leader. If the group already comes from this backup, the call only completes the earlier one, and keeps all later writes. Fails if a
-     * group with this id may run on hosts that do not answer.
+     * group with this id may run on hosts that do not answer, or if a group still exists that has split off from it since the backup.
+     * The key-value store gives out no revision, version or lease id again.
      *
      * @param backup a backup file, or the folder of a backup of all groups that has this id
      * @param hostIds the voters
      */
     public void restore(final Path backup, final int groupId, final int... hostIds) {
-        restore(GroupSet.verifyGroup(disk, backup, groupId, progress), groupId, hostIds, false);
+        restore(GroupSet.verifyGroup(disk, backup, groupId, progress), groupId, hostIds, false, Numbering.NEW);
     }
 
     /**
@@ -110,7 +112,7 @@ public final class GroupBackups {
      * @param hostIds the voters; none for those of the old group
      */
     public void replace(final Path backup, final int groupId, final int... hostIds) {
-        restore(GroupSet.verifyGroup(disk, backup, groupId, progress), groupId, hostIds, true);
+        restore(GroupSet.verifyGroup(disk, backup, groupId, progress), groupId, hostIds, true, Numbering.NEW);
     }
 
     /**
@@ -118,9 +120,9 @@ public final class GroupBackups {
      *
      * @hidden only the command line uses it
      */
-    public void restore(final SnapshotFile file, final int groupId, final int[] hostIds, final boolean replaces) {
+    public void restore(final SnapshotFile file, final int groupId, final int[] hostIds, final boolean replaces, final Numbering numbering) {
         try (RestoreCalls hosts = new RestoreCalls(config, groupId, progress)) {
-            new GroupRestore(disk, hosts, file, progress).run(hostIds, replaces);
+            new GroupRestore(disk, hosts, file, numbering, progress).run(hostIds, replaces);
         }
     }
 

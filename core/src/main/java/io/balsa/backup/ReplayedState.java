@@ -34,7 +34,6 @@ public final class ReplayedState implements AutoCloseable {
     private final StorageIdentity writer;
     private final LongConsumer progress;
     private long skippedEntries;
-    private boolean needsTwoZones;
 
     /** @param writer the node that the backup names as its writer */
     ReplayedState(final Disk disk, final LogReplay replay, final StorageIdentity writer, final LongConsumer progress) {
@@ -55,22 +54,6 @@ public final class ReplayedState implements AutoCloseable {
         final LogReplay replay = LogReplay.of(disk, backup, stateMachine);
         return new ReplayedState(
                 disk, replay, SnapshotCopy.describe(disk, backup).head().writer(), bytes -> {});
-    }
-
-    /**
-     * Loads a backup into a state machine.
-     *
-     * @hidden only the command line uses it
-     */
-    public static ReplayedState of(
-            final Disk disk, final SnapshotFile backup, final StateMachine stateMachine, final LongConsumer progress) {
-        final ReplayedState state = new ReplayedState(
-                disk,
-                LogReplay.of(disk, backup.path(), stateMachine),
-                backup.head().writer(),
-                progress);
-        state.needsTwoZones = backup.head().membership().needsTwoZones();
-        return state;
     }
 
     /**
@@ -138,13 +121,13 @@ public final class ReplayedState implements AutoCloseable {
             if (workFolder != null) {
                 return SnapshotCopy.copy(
                         disk,
-                        replay.writeIn(workFolder, writer, skippedEntries, needsTwoZones)
+                        replay.writeIn(workFolder, writer, skippedEntries)
                                 .path(),
                         to,
                         progress);
             }
             try {
-                final SnapshotFile written = replay.writeIn(folder, writer, skippedEntries, needsTwoZones);
+                final SnapshotFile written = replay.writeIn(folder, writer, skippedEntries);
                 SnapshotCopy.verify(disk, written.path(), progress);
                 SnapshotCopy.requireFree(disk, to);
                 disk.rename(written.path(), to);

@@ -8,6 +8,7 @@ import io.balsa.kv.machine.KvGuard;
 import io.balsa.kv.machine.KvKeys;
 import io.balsa.kv.machine.KvLeases;
 import io.balsa.kv.machine.KvParts;
+import io.balsa.kv.machine.KvRenumbering;
 import io.balsa.kv.machine.StoreRoom;
 import io.balsa.kv.protocol.KvItemLayout;
 import io.balsa.kv.protocol.KvRequest;
@@ -33,8 +34,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The state machine of the replicated key-value store.
  *
- * <p>Every key has a version: the log index of the command that last changed it. A version is never reused, even if a key is removed
- * and created again.
+ * <p>Every key has a version: the log index of the command that last changed it, plus what restores have skipped. A version is never reused,
+ * even if a key is removed and created again.
  *
  * <p>{@link KvRequestLayout} and {@link io.balsa.kv.protocol.KvResponseLayout} define requests and responses. An invalid request changes nothing, and gets
  * the same response on every replica.
@@ -51,6 +52,7 @@ public final class KvStateMachine implements TimedStateMachine {
     private final KvRequest request;
     private final StoreRoom room;
     private final GatewayKeys keys = new GatewayKeys();
+    private final KvRenumbering renumbering = new KvRenumbering(() -> parts().store, this::publish);
     private @Nullable Timers timers;
     private KvParts parts;
     private boolean hasWarnedOfSecrets;
@@ -171,6 +173,9 @@ public final class KvStateMachine implements TimedStateMachine {
     @Override
     public boolean canTake(final DirectBuffer command, final int offset, final int length, final long pendingBytes) {
         room.beginAdmission();
+        if (renumbering.isBlocked()) {
+            return false;
+        }
         KvStatus shape = request.wrap(command, offset, length);
         if (shape == KvStatus.OK && request.operation() == KvRequestLayout.AS_USER) {
             shape = request.wrap(command, request.valueOffset(), request.valueLength());
@@ -283,13 +288,12 @@ public final class KvStateMachine implements TimedStateMachine {
     }
 
     /**
-     * Raises the revision by {@code count}, at least 1, and compacts the history. The store must not belong to a running node.
+     * Returns what raises the numbers of the store after a restore.
      *
-     * @hidden only the command line uses it
+     * @hidden only the store uses it
      */
-    public void skipRevisions(final long count) {
-        parts.store.skipRevisions(count);
-        publish();
+    public KvRenumbering renumbering() {
+        return renumbering;
     }
 
     /**
@@ -423,6 +427,7 @@ public final class KvStateMachine implements TimedStateMachine {
         StoreLoader.load(source, parts.store, KvRequestLayout.MAX_KEY_LENGTH, KvRequestLayout.MAX_VALUE_LENGTH);
         parts.access.reload(isConcealing);
         parts.alarms.reload();
+        KvRenumbering.reload(parts.store);
         publish();
     }
 

@@ -8,6 +8,7 @@ import io.balsa.log.directory.DataDirectory;
 import io.balsa.log.format.LogConfig;
 import io.balsa.log.segment.SegmentedLog;
 import io.balsa.log.state.OriginMark;
+import io.balsa.node.restore.Numbering;
 import io.balsa.snapshot.BackupDigest;
 import io.balsa.snapshot.SnapshotCopy;
 import io.balsa.snapshot.SnapshotFile;
@@ -25,6 +26,9 @@ import java.util.function.LongConsumer;
  * <p>The node belongs to a new cluster. Nodes of the old cluster may still run. The cluster ids differ, so old and new nodes reject each
  * other in the handshake. Otherwise the old nodes could replace the restored state, or the restored node could replace newer data of the
  * old cluster.
+ *
+ * <p>The new log begins at the next multiple of ten trillion, above all indexes and session ids of the old cluster. The key-value store also
+ * skips the revisions, versions and lease ids that the old cluster, or an earlier restore of this backup, may have given out.
  *
  * <p>Each machine may restore its own node. Nodes form a cluster only if they were restored from the same state, with the same members.
  * The first leader gives that cluster a random origin, so it rejects the nodes of any other cluster from the same backup.
@@ -59,7 +63,25 @@ public final class NodeRestore {
             final int nodeId,
             final List<Integer> memberIds,
             final LongConsumer progress) {
-        requireNewCluster(SnapshotCopy.describe(disk, backup), clusterId);
+        return restore(disk, backup, dataDirectory, clusterId, nodeId, memberIds, Numbering.NEW, progress);
+    }
+
+    /**
+     * Like the other {@code restore}, with a choice of the numbers.
+     *
+     * @hidden only the command line uses it
+     */
+    public static SnapshotFile restore(
+            final Disk disk,
+            final Path backup,
+            final Path dataDirectory,
+            final long clusterId,
+            final int nodeId,
+            final List<Integer> memberIds,
+            final Numbering numbering,
+            final LongConsumer progress) {
+        final SnapshotFile source = SnapshotCopy.describe(disk, backup);
+        requireNewCluster(source, clusterId);
         if (!memberIds.contains(nodeId)) {
             throw new IllegalArgumentException("not a member: nodeId=" + nodeId + ", members=" + memberIds);
         }
@@ -71,9 +93,11 @@ public final class NodeRestore {
         final long origin = new BackupDigest()
                 .addState(disk, backup, bytes -> progress.accept(0))
                 .add(clusterId)
+                .add(numbering.digestPart())
                 .add(Arrays.stream(members).asLongStream().toArray())
                 .toOrigin();
-        final SnapshotFile adopted = SnapshotCopy.adopt(disk, backup, dataDirectory, identity, membership, progress);
+        final SnapshotFile adopted = SnapshotCopy.adopt(
+                disk, backup, dataDirectory, identity, membership, numbering.ofCluster(source.head().index()), progress);
         try (DataDirectory directory = DataDirectory.open(
                 disk, dataDirectory, clusterId, nodeId, identity.incarnation(), LogConfig.defaults(), members)) {
             directory.state().store(adopted.head().term(), 0);

@@ -40,6 +40,11 @@ public interface StateGuard {
     /** Returns by how many bytes the memory lets the state grow. Any thread may call this. */
     long freeBytes();
 
+    /** Returns what raises the numbers of the state after a restore. */
+    default Renumbering renumbering() {
+        return Renumbering.NONE;
+    }
+
     /** Returns whether {@link #tidy} has work. */
     boolean isUntidy();
 

@@ -392,7 +392,7 @@ class GroupRestoreTest extends SplittingHosts {
 
     @Thorough
     @Test
-    void shouldNameTheGroupsThatHaveSplitOffSinceTheBackup() {
+    void shouldRefuseAParentWhileGroupsExistThatHaveSplitOffSinceTheBackup() {
         start(1, false);
         Spin.join(send(0, Kind.SPLIT, 1));
         final Path file = save();
@@ -401,13 +401,35 @@ class GroupRestoreTest extends SplittingHosts {
         Spin.join(send(2, Kind.SPLIT, 4));
         Spin.join(send(4, Kind.ADD, 0));
 
-        backups().replace(file, 0);
+        final long coins = coins(0);
 
-        assertThat(notes)
-                .filteredOn(note -> note.contains("has split"))
-                .singleElement()
-                .asString()
-                .contains("[2, 4]");
+        assertThatThrownBy(() -> backups().replace(file, 0)).hasMessageContaining("children=[2, 4]");
+        admin().remove(2, 1);
+        assertThatThrownBy(() -> backups().replace(file, 0)).hasMessageContaining("children=[4]");
+        assertThat(coins(0)).isEqualTo(coins);
+
+        backups().restore(file, 9, 1);
+        admin().remove(4, 1);
+        backups().replace(file, 0);
+        assertThat(coins(0)).isEqualTo(coins(9));
+    }
+
+    @Thorough
+    @Test
+    void shouldRefuseAParentBesideARestoredChildAndAfterItsOwnRemoval() {
+        start(1, false);
+        final Path file = save();
+        Spin.join(send(0, Kind.SPLIT, 1));
+        Spin.join(send(0, Kind.SPLIT, 2));
+        backups().create(directory.resolve("later"));
+        backups().replace(directory.resolve("later"), 1);
+
+        assertThatThrownBy(() -> backups().replace(file, 0)).hasMessageContaining("children=[1, 2]");
+
+        admin().remove(1, 1);
+        admin().remove(0, 1);
+        assertThatThrownBy(() -> backups().restore(file, 0, 1)).hasMessageContaining("children=[2]");
+        backups().restore(directory.resolve("later"), 0, 1);
     }
 
     @Thorough

@@ -3,6 +3,7 @@ package io.balsa.upgrade;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.balsa.disk.FileDisk;
 import io.balsa.kv.KvClient;
 import io.balsa.kv.KvRange;
 import io.balsa.kv.KvRead;
@@ -10,6 +11,7 @@ import io.balsa.kv.KvRecord;
 import io.balsa.kv.KvState;
 import io.balsa.kv.tools.GrowthMark;
 import io.balsa.node.NodeConfig;
+import io.balsa.node.NodeRestore;
 import io.balsa.node.NodeSetting;
 import io.balsa.node.RaftNode;
 import io.balsa.node.SettingsFile;
@@ -87,6 +89,23 @@ class NodeSamplesTest {
 
         assertThat(new GrowthMark(folder.resolve("grown/cluster/node-1")).isSet())
                 .isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"2104c0d", "c8d1c88", "6353196"})
+    void shouldRaiseTheRevisionOfAnOldBackup(final String release) throws IOException {
+        Samples.unpack(release + "-store", folder);
+        final Path data = folder.resolve("restored");
+
+        NodeRestore.restore(new FileDisk(), folder.resolve("backup.snap"), data, 8, 1, List.of(1), bytes -> {});
+
+        try (SampleMembers members = new SampleMembers(1);
+                KvClient client = KvClient.open(members.client().build())) {
+            members.node(members.config(8, 1, data));
+            final KvClient root = release.equals("2104c0d") ? client : client.login("admin", "sample-admin");
+            assertThat(root.put("new", "").version()).isGreaterThan(1_000_000_000_000_000L);
+            assertThat(root.state().compactedRevision()).isGreaterThan(1_000_000_000_000_000L);
+        }
     }
 
     private NodeConfig.Builder settingsOf(final SampleMembers members, final int id) throws IOException {

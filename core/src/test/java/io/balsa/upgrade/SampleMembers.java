@@ -33,10 +33,10 @@ final class SampleMembers implements AutoCloseable {
                 .toList();
     }
 
-    /** Runs {@code backup restore}. */
+    /** Runs {@code backup restore}, and keeps the revisions that the sample lists. */
     static void restore(final Path backup, final Path to, final String... options) {
         final Stream<String> words =
-                Stream.of("restore", backup.toString(), "--to=" + to, "--cluster-id=" + RESTORED_CLUSTER_ID);
+                Stream.of("restore", backup.toString(), "--to=" + to, "--cluster-id=" + RESTORED_CLUSTER_ID, "--keep-revisions");
         assertThat(StoreBackup.commandLine(System.out)
                         .execute(Stream.concat(words, Stream.of(options)).toArray(String[]::new)))
                 .isZero();

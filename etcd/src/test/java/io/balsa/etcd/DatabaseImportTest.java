@@ -368,7 +368,7 @@ final class DatabaseImportTest {
         errors.getBuffer().setLength(0);
         return StoreBackup.commandLine(new PrintStream(OutputStream.nullOutputStream(), false, UTF_8))
                 .setErr(new PrintWriter(errors))
-                .execute("restore", file.toString(), "--to=" + to, "--cluster-id=1", "--nodes=1");
+                .execute("restore", file.toString(), "--to=" + to, "--cluster-id=1", "--nodes=1", "--keep-revisions");
     }
 
     private EtcdProcess etcd(final String name) throws IOException {

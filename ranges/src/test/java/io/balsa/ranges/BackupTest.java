@@ -195,6 +195,25 @@ class BackupTest {
 
     @Test
     @Thorough
+    void shouldNotRepeatTheVersionsOfAnEarlierRestore() throws IOException {
+        content.put(bytes(1), bytes(1));
+        final Path backup = save("backup");
+        long given = VERSION + 1_000;
+
+        for (final String name : List.of("first", "second")) {
+            try (LocalStore hosts = new LocalStore(folder.resolve(name), 1, SMALL);
+                    RangeStore store = hosts.open()) {
+                store.restore(backup, QUIET);
+
+                final long version = store.run(Transaction::version);
+                assertThat(version).isGreaterThan(given);
+                given = version + 1_000;
+            }
+        }
+    }
+
+    @Test
+    @Thorough
     void shouldRefuseClientsUntilAnInterruptedRestoreIsRepeated() throws IOException {
         IntStream.range(0, 300).forEach(i -> content.put(bytes(i), new byte[100_000]));
         final Path backup = save("backup");

@@ -8,6 +8,7 @@ import io.balsa.kv.protocol.KvLogins;
 import io.balsa.kv.protocol.KvPasswordKeys;
 import io.balsa.kv.protocol.KvRequest;
 import io.balsa.kv.protocol.KvRequestLayout;
+import io.balsa.statemachine.Renumbering;
 import io.balsa.statemachine.StateGuard;
 import io.balsa.statemachine.StateGuard.Denial;
 import java.util.UUID;
@@ -31,10 +32,19 @@ public record KvGuard(
 
     @Override
     public String whyNoWrites(final int commandBytes) {
+        if (store.renumbering().isBlocked()) {
+            return "the restored store needs command version " + KvRequestLayout.RENUMBERS_SINCE
+                    + " to skip its old revisions; upgrade all nodes, and remove max.command.version";
+        }
         if (store.alarms().findAny().isPresent()) {
             return "a client has raised the alarm NOSPACE";
         }
         return store.room().sizeBytes() >= store.room().capacityBytes(commandBytes) ? "the store is full" : "";
+    }
+
+    @Override
+    public Renumbering renumbering() {
+        return store.renumbering();
     }
 
     @Override
@@ -81,6 +91,7 @@ public record KvGuard(
 
     @Override
     public void onVersion(final int previous, final int active) {
+        store.renumbering().onVersion(active);
         store.room().allowTrims(active >= KvRequestLayout.TRIMS_SINCE);
         if (active >= concealsSince()) {
             store.parts().access.expectConcealed();

@@ -105,12 +105,12 @@ public final class KvLeases {
     }
 
     /**
-     * Returns the index of the command, unless a client has chosen that id. Clients may have chosen millions of the following ids, too. So
-     * the search then jumps to ids that no index reaches.
+     * Returns the version of the command, unless a client has chosen that id. Clients may have chosen millions of the following ids, too. So
+     * the search then jumps to ids that no version reaches.
      */
     private long unusedId(final CommittedCommand command) {
         final boolean jumps = command.version() >= KvRequestLayout.SCATTERED_IDS_SINCE;
-        long id = command.index();
+        long id = store.versionOf(command.index());
         for (long attempt = 0; leases.exists(id); attempt++) {
             id = jumps ? Long.MAX_VALUE - (StateHash.mix(StateHash.mix(attempt, id), command.timeMs()) >>> 2) : id + 1;
         }

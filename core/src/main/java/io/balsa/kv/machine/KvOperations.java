@@ -5,6 +5,7 @@ import io.balsa.kv.protocol.KvItemLayout;
 import io.balsa.kv.protocol.KvRequest;
 import io.balsa.kv.protocol.KvRequestLayout;
 import io.balsa.kv.protocol.KvStateLayout;
+import io.balsa.kv.store.RevisionStore;
 import io.balsa.statemachine.CommittedCommand;
 import io.balsa.statemachine.ResponseWriter;
 
@@ -14,6 +15,7 @@ import io.balsa.statemachine.ResponseWriter;
  * <p>Threading: the state machine's thread. Ownership: buffers are borrowed for the call.
  */
 public final class KvOperations {
+    private final RevisionStore store;
     private final KvRequest request;
     private final KvKeys keys;
     private final KvScan scan;
@@ -24,17 +26,17 @@ public final class KvOperations {
     private final KvAlarms alarms;
 
     KvOperations(
+            final RevisionStore store,
             final KvRequest request,
-            final KvKeys keys,
-            final KvScan scan,
             final KvRevisions revisions,
             final KvTransactions transactions,
             final KvLeases leases,
             final KvAccess access,
             final KvAlarms alarms) {
+        this.store = store;
         this.request = request;
-        this.keys = keys;
-        this.scan = scan;
+        keys = new KvKeys(store, request);
+        scan = new KvScan(store.current());
         this.revisions = revisions;
         this.transactions = transactions;
         this.leases = leases;
@@ -48,15 +50,15 @@ public final class KvOperations {
             KvKeys.answer(response, KvStatus.ALARM, 0, 0, 0);
             return;
         }
+        final long version = store.versionOf(command.index());
         switch (request.operation()) {
             case KvRequestLayout.PUT, KvRequestLayout.COMPARE_VERSION, KvRequestLayout.COMPARE_VALUE ->
-                keys.put(command.index(), response);
-            case KvRequestLayout.APPEND -> keys.append(command.index(), response);
+                keys.put(version, response);
+            case KvRequestLayout.APPEND -> keys.append(version, response);
             case KvRequestLayout.DELETE, KvRequestLayout.DELETE_IF_VERSION, KvRequestLayout.DELETE_IF_VALUE ->
                 keys.delete(response);
             case KvRequestLayout.TRANSACTION ->
-                transactions.apply(
-                        request.buffer(), request.valueOffset(), command.index(), command.version(), response);
+                transactions.apply(request.buffer(), request.valueOffset(), version, command.version(), response);
             case KvRequestLayout.COMPACT ->
                 revisions.compact(KvRequestLayout.trimsHistory(command.buffer(), command.offset()), response);
             case KvRequestLayout.LIMIT_HISTORY -> revisions.limitHistory(response);

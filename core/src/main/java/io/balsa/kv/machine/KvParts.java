@@ -21,13 +21,6 @@ public final class KvParts {
         leases = new KvLeases(store, reads, timers);
         access = new KvAccess(store, request, reads, timers, keys);
         operations = new KvOperations(
-                request,
-                new KvKeys(store, request),
-                new KvScan(store.current()),
-                new KvRevisions(store, request, reads),
-                transactions,
-                leases,
-                access,
-                alarms);
+                store, request, new KvRevisions(store, request, reads), transactions, leases, access, alarms);
     }
 }

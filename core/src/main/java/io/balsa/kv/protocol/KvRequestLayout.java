@@ -81,6 +81,10 @@ public final class KvRequestLayout {
     public static final int TRIMS_SINCE = 8;
     /** First command version in which only the role root may compact, and {@link #REFUSED} can say that the sender is no administrator. */
     public static final int ADMINISTRATORS_SINCE = 9;
+    /** First command version in which a sorted read in a command does not start again if its key to continue after is missing. */
+    public static final int CHECKED_AFTER_SINCE = 9;
+    /** First command version in which a restored store raises its revision, its versions and its lease ids. */
+    public static final int RENUMBERS_SINCE = 9;
     /** Number of bytes before the key. */
     public static final int HEADER_LENGTH = 16;
     /** Maximum length of a key in bytes. */

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * transaction releases a few pages. Until their memory is released, a watch that has already started can still read these changes. Each
  * replica releases its memory at its own pace.
  *
- * <p>A read in slices needs the changes that are made while it runs. So each slice renews a <em>hold</em>, which delays the release. During
+ * <p>A read in pages or slices needs the changes that are made while it runs. So each part renews a <em>hold</em>, which delays the release. During
  * a hold, even a store without history records its changes. It forgets them at once, so the replicated state is not affected.
  *
  * <p>Threading: the store's thread.
@@ -101,6 +101,12 @@ final class KeptHistory {
         compactedRevision = toRevision;
         firstRecorded = Math.max(firstRecorded, toRevision);
         changes.forget(countTooOld(null, toRevision, 0));
+    }
+
+    /** Forgets all changes. No reader can continue across the skipped revisions, because another cluster may have used them. */
+    void skipTo(final long revision) {
+        compact(revision);
+        firstUnreleased = limits.keepSomething() ? revision : revision + 1;
     }
 
     void forgetCompactedIfLarge() {

@@ -46,6 +46,7 @@ public final class RevisionStore implements AutoCloseable {
     private final UnsafeBuffer removedKey = new UnsafeBuffer(new byte[BPlusTree.MAX_KEY_LENGTH]);
 
     private long revision = FIRST_REVISION;
+    private long versionOffset;
     private long timeMs;
     private boolean isOpen;
     /** Whether the changes of the current transaction go into the history. */
@@ -191,7 +192,7 @@ public final class RevisionStore implements AutoCloseable {
     /**
      * Sets the value of a key.
      *
-     * @param version log index of the change
+     * @param version see {@link #versionOf}
      * @param leaseId lease that the key is attached to, 0 for none
      * @return the previous version, {@link BPlusTree#NO_VERSION} if the key did not exist
      */
@@ -325,11 +326,21 @@ public final class RevisionStore implements AutoCloseable {
         return changes.hasForgotten() && (isUrgent || changes.bytesAfterForgotten() >= history.delayedBytes());
     }
 
-    /** Raises the revision by {@code count}, at least 1, and forgets all changes. No transaction may be open. */
-    public void skipRevisions(final long count) {
-        revision = Math.addExact(revision, count);
-        history.compact(revision);
+    /** Continues at a higher revision, and forgets all changes, also for readers of compacted ones. No transaction may be open. */
+    public void skipTo(final long higherRevision) {
+        revision = higherRevision;
+        history.skipTo(revision);
         history.forgetOld(revision, timeMs);
+    }
+
+    /** Returns the version that the command with this log index gives to keys. It is also the id of a lease that the command creates. */
+    public long versionOf(final long index) {
+        return index + versionOffset;
+    }
+
+    /** Sets the distance of a version from its log index. A snapshot does not contain it. */
+    public void offsetVersions(final long offset) {
+        versionOffset = offset;
     }
 
     /** Sets how much history the store keeps. */

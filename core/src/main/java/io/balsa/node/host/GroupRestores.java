@@ -10,10 +10,12 @@ import io.balsa.log.directory.ReplicaStorage;
 import io.balsa.log.shared.SharedLog;
 import io.balsa.log.state.Origin;
 import io.balsa.log.state.OriginMark;
+import io.balsa.node.replica.Replica;
 import io.balsa.node.restore.ReplicaReplay;
 import io.balsa.node.status.PublishedStatus.Figure;
 import io.balsa.snapshot.SnapshotHead;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
@@ -51,8 +53,16 @@ record GroupRestores(Groups groups, GroupStarts starts, GroupFolders folders) {
                     pieceBytes,
                     origin.term(),
                     log.isDissolved(groupId),
-                    membersOf(groups.find(groupId))));
+                    membersOf(groups.find(groupId)),
+                    newestChildIds(groups.find(groupId), pieceBytes / (2 * Integer.BYTES))));
         });
+    }
+
+    private static List<Integer> newestChildIds(final @Nullable HostedGroup group, final int mostIds) {
+        final Replica replica = group == null ? null : group.replica();
+        return replica == null
+                ? List.of()
+                : replica.applier().childIds().reversed().stream().limit(mostIds).toList();
     }
 
     private static RestoreMembers membersOf(final @Nullable HostedGroup group) {

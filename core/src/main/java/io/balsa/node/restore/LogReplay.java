@@ -187,10 +187,9 @@ public final class LogReplay implements EntryConsumer, AutoCloseable {
      * Writes the state as a snapshot into a data directory, which must be the {@link #workFolder} if there is one.
      *
      * @param skippedEntries is added to the index of the snapshot
-     * @param needsTwoZones the rule for a group that is restored from the snapshot
      */
     public SnapshotFile writeIn(
-            final Path folder, final StorageIdentity writer, final long skippedEntries, final boolean needsTwoZones)
+            final Path folder, final StorageIdentity writer, final long skippedEntries)
             throws IOException {
         final SnapshotStore store =
                 SnapshotStore.open(disk, folder, writer, SnapshotConfig.defaults(), SnapshotStore.NO_LOG);
@@ -200,7 +199,7 @@ public final class LogReplay implements EntryConsumer, AutoCloseable {
                 .beginSnapshot(store.nextHead(
                         appliedIndex(),
                         appliedTerm(),
-                        Membership.ofVoters(writer.nodeId()).withTwoZones(needsTwoZones)));
+                        Membership.ofVoters(writer.nodeId())));
         if (state == null) {
             throw new IllegalArgumentException("the state machine does not support snapshots, so it has no backups");
         }

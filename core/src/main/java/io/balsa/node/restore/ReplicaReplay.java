@@ -132,7 +132,7 @@ public final class ReplicaReplay {
             whyNoBackup = machine.whyNoBackup();
             SnapshotCopy.copy(
                     files.disk(),
-                    replay.writeIn(folder, files.owner(), 0, false).path(),
+                    replay.writeIn(folder, files.owner(), 0).path(),
                     files.backup(),
                     bytes -> {});
             return 0;

@@ -14,7 +14,7 @@ import io.balsa.client.StatusProbe;
 import io.balsa.disk.Disk;
 import io.balsa.disk.FileDisk;
 import io.balsa.disk.PathText;
-import io.balsa.node.NodeRestore;
+import io.balsa.node.restore.Numbering;
 import io.balsa.snapshot.SnapshotCopy;
 import io.balsa.snapshot.SnapshotFile;
 import io.balsa.snapshot.SnapshotHead;
@@ -32,7 +32,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Scanner;
-import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
@@ -62,7 +61,6 @@ import picocli.CommandLine.Spec;
 public final class BackupProgram {
     private static final int DEFAULT_FIRST_PORT = 7500;
     private static final long ANY_CLUSTER = 0;
-    private static final String BUMPED = ".restoring-bumped";
     private static final Duration LEADER_TIMEOUT = Duration.ofSeconds(30);
     private static final String SOURCE =
             "A backup file or folder, an archive, a snapshot of etcd, or the file member/snap/db of etcd."
@@ -288,20 +286,14 @@ public final class BackupProgram {
                             description =
                                     "Delete the group that has this id now, with all its writes since the backup.")
                     final boolean replaces,
-            @Mixin final RevisionBump bump) {
-        bump.check();
+            @Mixin final RevisionOptions revisions) {
+        final Numbering numbering = revisions.numbering();
         final PrintWriter err = spec.commandLine().getErr();
         final GroupBackups backups = group.backups(err);
         final Path backup = requireGroups(source);
         final int[] voters = hostIds == null ? new int[0] : hostIds;
-        bump.withGroups(
-                service,
-                disk,
-                GroupSet.of(group.id, GroupSet.verifyGroup(disk, backup, group.id, err::println))
-                        .files(),
-                Path.of(System.getProperty("java.io.tmpdir"), "balsa-" + UUID.randomUUID() + BUMPED),
-                err,
-                files -> backups.restore(files.values().iterator().next(), group.id, voters, replaces));
+        final SnapshotFile file = GroupSet.verifyGroup(disk, backup, group.id, err::println);
+        backups.restore(file, group.id, voters, replaces, numbering);
         out.println(
                 asJson
                         ? Json.line(Json.object().put("group", group.id).put("source", backup.toString()))
@@ -380,9 +372,9 @@ public final class BackupProgram {
                             paramLabel = "INDEX",
                             description = "The last log entry to take from an archive, instead of a time.")
                     final @Nullable Long index,
-            @Mixin final RevisionBump bump,
+            @Mixin final RevisionOptions revisions,
             @Mixin final HostsRestore hosts) {
-        bump.check();
+        final Numbering numbering = revisions.numbering();
         if (time != null && index != null) {
             throw new IllegalArgumentException("--at and --at-index cannot be used together; give only one of them");
         }
@@ -392,7 +384,7 @@ public final class BackupProgram {
                 throw new IllegalArgumentException(
                         "groups are restored as they were saved; leave out --at and --at-index");
             }
-            restoreHosts(source, target, clusterId, size, bump, hosts);
+            restoreHosts(source, target, clusterId, size, numbering, hosts);
             return CommandLine.ExitCode.OK;
         }
         if (Files.isDirectory(source)) {
@@ -406,11 +398,7 @@ public final class BackupProgram {
                             absolute(source),
                             clusterId,
                             spec.commandLine().getErr())
-                    .withBackup(
-                            time,
-                            index,
-                            place,
-                            backup -> restore(backup, place, clusterId, size, bump, RevisionBump.WARNING));
+                    .withBackup(time, index, place, backup -> createCluster(backup, place, clusterId, size, numbering));
             return CommandLine.ExitCode.OK;
         }
         final Path file = requireFile(source);
@@ -424,9 +412,9 @@ public final class BackupProgram {
                     ".importing",
                     spec.commandLine().getErr(),
                     backup -> convert(file, backup, clusterId),
-                    backup -> restore(backup, place, clusterId, size, bump, RevisionBump.IMPORT_WARNING));
+                    backup -> createCluster(backup, place, clusterId, size, numbering));
         } else {
-            restore(file, place, clusterId, size, bump, RevisionBump.WARNING);
+            createCluster(file, place, clusterId, size, numbering);
         }
         return CommandLine.ExitCode.OK;
     }
@@ -436,19 +424,12 @@ public final class BackupProgram {
             final Path target,
             final long clusterId,
             final int size,
-            final RevisionBump bump,
+            final Numbering numbering,
             final HostsRestore hosts) {
         final PrintWriter err = spec.commandLine().getErr();
         final GroupSet set = hosts.read(disk, requireGroups(source), err);
         hosts.check(set, clusterId, size);
-        final RestoreFolder place = new RestoreFolder(disk, target);
-        bump.withGroups(
-                service,
-                disk,
-                set.files(),
-                place.unused(BUMPED),
-                err,
-                files -> hosts.restore(disk, files, place, clusterId, size, err));
+        hosts.restore(disk, set.files(), new RestoreFolder(disk, target), clusterId, size, numbering, err);
         print("restored", target, set);
         err.println(
                 "start host N with node.id=N, cluster.id=" + clusterId + " and data.dir=" + target.resolve("host-N"));
@@ -461,30 +442,14 @@ public final class BackupProgram {
         }
     }
 
-    private void restore(
+    private void createCluster(
             final Path backup,
             final RestoreFolder target,
             final long clusterId,
             final int size,
-            final RevisionBump bump,
-            final String warning) {
-        if (!bump.isWanted()) {
-            createCluster(backup, target, clusterId, size);
-            spec.commandLine().getErr().println(warning);
-            return;
-        }
-        final SnapshotFile file = GroupSet.verifyFile(disk, backup, progress());
-        NodeRestore.requireNewCluster(file, clusterId);
-        target.withBackup(
-                BUMPED,
-                spec.commandLine().getErr(),
-                bumped -> bump.write(service, disk, file, bumped, progress()),
-                bumped -> createCluster(bumped, target, clusterId, size));
-    }
-
-    private void createCluster(final Path backup, final RestoreFolder target, final long clusterId, final int size) {
+            final Numbering numbering) {
         final Map<Integer, Path> directories = ClusterRestore.restore(
-                service.localClusters(), disk, backup, target, clusterId, size, DEFAULT_FIRST_PORT, progress());
+                service.localClusters(), disk, backup, target, clusterId, size, DEFAULT_FIRST_PORT, numbering, progress());
         final long index = SnapshotCopy.describe(disk, backup).head().index();
         if (asJson) {
             out.println(Json.line(Json.of(clusterId, target.path(), directories).put("index", index)));

@@ -18,9 +18,6 @@ public interface BundledService {
     /** Returns an empty state machine, which the caller must close. */
     StateMachine newStateMachine();
 
-    /** Skips revisions in a state machine that {@link #newStateMachine} has returned. */
-    void skipRevisions(StateMachine machine, long count);
-
     UserOption newUserOption();
 
     ChangePrinter changePrinter(PrintStream out, boolean asJson);

@@ -3,6 +3,7 @@ package io.balsa.tools.data;
 import io.balsa.backup.GroupSet;
 import io.balsa.disk.Disk;
 import io.balsa.node.NodeRestore;
+import io.balsa.node.restore.Numbering;
 import io.balsa.tools.ClusterException;
 import java.nio.file.Path;
 import java.util.List;
@@ -38,13 +39,14 @@ final class ClusterRestore {
             final long clusterId,
             final int size,
             final int firstPort,
+            final Numbering numbering,
             final LongConsumer progress) {
         NodeRestore.requireNewCluster(GroupSet.verifyFile(disk, backup, progress), clusterId);
         final List<Integer> nodeIds = IntStream.rangeClosed(1, size).boxed().toList();
         target.fill(folder -> {
             for (final int nodeId : nodeIds) {
                 final Path data = clusters.dataDirectory(folder, nodeId);
-                NodeRestore.restore(disk, backup, data, clusterId, nodeId, nodeIds, progress);
+                NodeRestore.restore(disk, backup, data, clusterId, nodeId, nodeIds, numbering, progress);
                 disk.syncDirectory(Objects.requireNonNull(data.getParent()));
             }
         });

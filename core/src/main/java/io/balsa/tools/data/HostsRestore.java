@@ -13,6 +13,7 @@ import io.balsa.log.shared.GroupSummary;
 import io.balsa.log.shared.LogBuilder;
 import io.balsa.node.NodeRestore;
 import io.balsa.node.NodeSetting;
+import io.balsa.node.restore.Numbering;
 import io.balsa.snapshot.BackupDigest;
 import io.balsa.snapshot.SnapshotCopy;
 import io.balsa.snapshot.SnapshotFile;
@@ -102,10 +103,11 @@ final class HostsRestore {
             final RestoreFolder target,
             final long clusterId,
             final int hostCount,
+            final Numbering numbering,
             final PrintWriter err) {
         final int voters = voters(hostCount);
         final LongConsumer progress = new ReadingProgress(err::println);
-        final BackupDigest all = new BackupDigest().add(clusterId, hostCount, voters);
+        final BackupDigest all = new BackupDigest().add(clusterId, hostCount, voters).add(numbering.digestPart());
         files.forEach((id, file) -> all.add(id).addState(disk, file.path(), progress));
         final long digest = all.toOrigin();
         final SortedMap<Integer, GroupSummary> groups = new TreeMap<>();
@@ -122,7 +124,7 @@ final class HostsRestore {
                             id,
                             members,
                             origin,
-                            file.head().index(),
+                            numbering.ofCluster(file.head().index()),
                             file.head().term()));
         });
         target.fill(folder -> {
@@ -135,15 +137,16 @@ final class HostsRestore {
             }
             GroupSteps.run(groups.keySet(), "group", err::println, id -> {
                 final int[] members = Objects.requireNonNull(groups.get(id)).firstMembers();
-                final Path backup = Objects.requireNonNull(files.get(id)).path();
+                final SnapshotFile backup = Objects.requireNonNull(files.get(id));
                 for (final int hostId : members) {
                     final HostLayout host = hosts.get(hostId - 1);
                     SnapshotCopy.adopt(
                             disk,
-                            backup,
+                            backup.path(),
                             host.directoryOf(id),
                             host.identity(),
                             Membership.ofVoters(members),
+                            numbering.ofCluster(backup.head().index()),
                             bytes -> {});
                 }
             });

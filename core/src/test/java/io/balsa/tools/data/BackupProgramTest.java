@@ -30,6 +30,7 @@ import io.balsa.log.state.OriginMark;
 import io.balsa.node.Member;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.RaftNode;
+import io.balsa.node.restore.Numbering;
 import io.balsa.rig.Background;
 import io.balsa.snapshot.SnapshotCopy;
 import io.balsa.snapshot.SnapshotFile;
@@ -251,7 +252,7 @@ class BackupProgramTest {
     void shouldDeriveTheOriginFromTheOptions() throws IOException {
         final List<Long> origins = new ArrayList<>();
         for (final String options :
-                List.of("1 --bump-revision 9", "1 --bump-revision 9", "1 --bump-revision 8", "1", "2")) {
+                List.of("1", "1 --bump-revision 9", "1 --keep-revisions", "2 --keep-revisions", "2")) {
             final Path data = InProcessNodes.dataDirectory(restoreLease(5, "--nodes " + options), 1);
             origins.add(DirectoryInspector.originOf(new FileDisk(), data).number());
         }
@@ -470,6 +471,7 @@ class BackupProgramTest {
                 NEW_CLUSTER,
                 2,
                 20_000,
+                Numbering.NEW,
                 bytes -> {});
     }
 

@@ -6,6 +6,7 @@ import io.balsa.ranges.RangeBackup;
 import io.balsa.ranges.Transaction;
 import io.balsa.ranges.client.StoreClient;
 import io.balsa.ranges.protocol.Restore;
+import io.balsa.statemachine.RestoreEpoch;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -52,10 +53,12 @@ public final class BackupReader {
             progress.accept("warning: this backup of an earlier release does not name its cluster; unless the new store"
                     + " has another cluster.id, make sure that no host of the old store ever starts again");
         }
-        client.restore(new Restore(manifest.id(), manifest.content().version(), false));
+        // The old store, or an earlier restore of this backup, has given out later versions than that of the backup.
+        final long version = RestoreEpoch.raised(manifest.content().version(), System.currentTimeMillis());
+        client.restore(new Restore(manifest.id(), version, false));
         try {
             begin(client, mark, target);
-            load(client, mark);
+            load(client, mark, version);
         } catch (final EndedByOther e) {
             client.await(() -> client.markRanges(false));
             throw e;
@@ -81,7 +84,7 @@ public final class BackupReader {
         }
     }
 
-    private void load(final StoreClient client, final byte[] mark) throws IOException {
+    private void load(final StoreClient client, final byte[] mark, final long version) throws IOException {
         // The key of the mark is not reserved. If the backup has it, its value replaces the mark at the end.
         final AtomicReference<byte @Nullable []> displaced = new AtomicReference<>();
         read(
@@ -100,7 +103,7 @@ public final class BackupReader {
         // All keys are there, so a plain get may see them. After the last commit, an interruption could not be made up
         // for.
         client.await(() -> client.markRanges(false));
-        client.restore(new Restore(manifest.id(), manifest.content().version(), true));
+        client.restore(new Restore(manifest.id(), version, true));
         client.run(tx -> {
             checkMark(tx, mark);
             final byte[] value = displaced.get();

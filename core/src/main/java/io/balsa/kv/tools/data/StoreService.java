@@ -27,11 +27,6 @@ public final class StoreService implements BundledService {
     }
 
     @Override
-    public void skipRevisions(final StateMachine machine, final long count) {
-        ((KvStateMachine) machine).skipRevisions(count);
-    }
-
-    @Override
     public UserOption newUserOption() {
         return new StoreUser();
     }

@@ -24,7 +24,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * <p>The leader activates the version with a log entry. If a membership change is in progress, the leader waits for its end, because a new
  * member may run an older build.
  *
- * <p>A <em>new</em> group has applied no command and has no snapshot. It must work as soon as a majority runs. So it waits for the other
+ * <p>A <em>new</em> group has applied no command and has no snapshot, or was just restored. It must work as soon as a majority runs. So it waits for the other
  * members only during the first election timeout of this replica. If such a member later starts with an older build, it stops at the entry.
  *
  * <p>Threading: the consensus duty cycle.
@@ -106,10 +106,11 @@ public final class CommandVersions implements Part {
     }
 
     private boolean isNew() {
-        return apply.commandVersion() == 0
-                && apply.commandCount() == 0
-                && raft.status().baseIndex() == 0
-                && status.get(PublishedStatus.Figure.SNAPSHOT_INDEX) == 0;
+        return apply.awaitsRenumbering()
+                || (apply.commandVersion() == 0
+                        && apply.commandCount() == 0
+                        && raft.status().baseIndex() == 0
+                        && status.get(PublishedStatus.Figure.SNAPSHOT_INDEX) == 0);
     }
 
     private int possibleVersion(final boolean awaitsAll) {

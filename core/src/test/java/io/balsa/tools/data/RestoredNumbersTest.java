@@ -12,7 +12,6 @@ import io.balsa.kv.KvPut;
 import io.balsa.kv.KvRange;
 import io.balsa.kv.KvStateMachine;
 import io.balsa.kv.KvTxn;
-import io.balsa.kv.KvTxnResult;
 import io.balsa.kv.KvWatcher;
 import io.balsa.kv.history.HistoryLimits;
 import io.balsa.kv.protocol.KvRequestLayout;
@@ -42,10 +41,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 
-/** A restored store gives out no number again if the restore had {@code --bump-revision}. */
-class RevisionBumpTest {
+/** A restored store gives out no number again, unless the restore had {@code --keep-revisions}. */
+class RestoredNumbersTest {
     private static final byte[] KEY = "key".getBytes(UTF_8);
-    private static final long BUMP = 1_000_000_000_000_000L;
+    private static final byte[] OTHER = "other".getBytes(UTF_8);
     private static final Duration TTL = Duration.ofHours(1);
 
     private final StringWriter errors = new StringWriter();
@@ -53,75 +52,146 @@ class RevisionBumpTest {
     @TempDir
     Path folder;
 
-    @Thorough
+    /** The newest numbers that a store has given out. */
+    private record Numbers(long revision, long version, long leaseId) {
+        static Numbers takenFrom(final KvClient client) {
+            final long leaseId = client.grantLease(TTL).id();
+            final long version = client.put(OTHER, KEY).version();
+            return new Numbers(client.state().revision(), version, leaseId);
+        }
+
+        Numbers assertAbove(final Numbers old) {
+            assertThat(revision).isGreaterThan(old.revision).isLessThan(1L << 53);
+            assertThat(version).isGreaterThan(old.version).isLessThan(1L << 53);
+            assertThat(leaseId).isGreaterThan(old.leaseId);
+            return this;
+        }
+    }
+
+    @Slow
     @ParameterizedTest
-    @CsvSource({"true, 3", "false, 1"})
-    void shouldKeepTheDataAndSkipAllNumbers(final boolean hasHistory, final int size) {
+    @CsvSource({"true, 3, --nodes 3", "false, 1, --nodes 1 --mark-compacted --bump-revision 1000000000000"})
+    void shouldKeepTheDataAndSkipAllNumbersInEachRestore(final boolean hasHistory, final int size, final String options) {
         final long lease;
-        final long revision;
+        Numbers given;
         try (InProcessNodes nodes = new InProcessNodes(folder.resolve("old"), 7, 1);
                 KvClient client = nodes.connect()) {
-            Spin.until(() -> nodes.node(1).status().commandVersion() == KvRequestLayout.COMMAND_VERSION);
             client.limitHistory(hasHistory ? HistoryLimits.EVERYTHING : HistoryLimits.NOTHING);
             lease = client.grantLease(TTL).id();
-            revision = client.transact(KvTxn.create().then(KvPut.of(KEY, KEY).lease(lease)))
-                    .revision();
-            assertThat(run("create --to " + folder.resolve("backup") + " --at " + nodes.clientAddresses()))
-                    .isZero();
+            client.transact(KvTxn.create().then(KvPut.of(KEY, KEY).lease(lease)));
+            backUp(nodes);
+            Numbers.takenFrom(client);
+            given = Numbers.takenFrom(client);
         }
 
-        assertThat(restore("new --mark-compacted --bump-revision " + BUMP + " --nodes " + size))
+        for (final String name : List.of("first", "second")) {
+            assertThat(restore(name + " " + options)).isZero();
+
+            try (InProcessNodes nodes = new InProcessNodes(folder.resolve(name), 8, size);
+                    KvClient client = nodes.connect()) {
+                assertThat(isCompacted(client, given.revision + 1)).isTrue();
+                assertThat(Objects.requireNonNull(client.get(KEY)).value()).isEqualTo(KEY);
+                Numbers.takenFrom(client).assertAbove(given);
+                given = Numbers.takenFrom(client);
+                assertThat(isCompacted(client, given.revision)).isFalse();
+                client.revokeLease(lease);
+                assertThat(client.get(KEY)).isNull();
+            }
+        }
+        assertThat(errors.toString()).doesNotContain("warning");
+    }
+
+    @Slow
+    @Test
+    void shouldRaiseTheNumbersOnceForEachRestoreAndNotForARestart() throws IOException {
+        try (InProcessNodes nodes = new InProcessNodes(folder.resolve("old"), 7, 1);
+                KvClient client = nodes.connect()) {
+            Numbers.takenFrom(client);
+            backUp(nodes);
+        }
+        assertThat(restore("first --nodes 1")).isZero();
+        Numbers given = new Numbers(0, 0, 0);
+        // The second start replays the log, and the third loads the snapshot of a backup.
+        for (int start = 0; start < 3; start++) {
+            try (InProcessNodes nodes = new InProcessNodes(folder.resolve("first"), 8, 1);
+                    KvClient client = nodes.connect()) {
+                final Numbers now = Numbers.takenFrom(client).assertAbove(given);
+                assertThat(start == 0 || now.revision == given.revision + 1).isTrue();
+                given = now;
+                if (start == 1) {
+                    Files.delete(folder.resolve("backup"));
+                    backUp(nodes);
+                }
+            }
+        }
+
+        assertThat(run("restore " + folder.resolve("backup") + " --cluster-id 9 --nodes 1 --to " + folder + "/next"))
                 .isZero();
 
-        assertThat(errors.toString()).doesNotContain("warning");
-        assertThat(folder).isDirectoryNotContaining("glob:**.restoring*");
-        try (InProcessNodes nodes = new InProcessNodes(folder.resolve("new"), 8, size);
+        try (InProcessNodes nodes = new InProcessNodes(folder.resolve("next"), 9, 1);
                 KvClient client = nodes.connect()) {
-            assertThat(client.state().revision()).isEqualTo(revision + BUMP);
-            assertThat(Objects.requireNonNull(client.get(KEY)).value()).isEqualTo(KEY);
-            assertThat(client.grantLease(TTL).id()).isGreaterThan(BUMP);
-            assertThat(client.put(new byte[1], KEY).version()).isGreaterThan(BUMP);
-            assertThat(isCompacted(client, revision + BUMP - 1)).isTrue();
-            client.revokeLease(lease);
-            assertThat(client.get(KEY)).isNull();
-            assertThat(isCompacted(client, revision + BUMP + 2)).isFalse();
+            Numbers.takenFrom(client).assertAbove(given);
         }
-        assertThat(restore("plain --nodes 1")).isZero();
-        assertThat(errors.toString()).contains(RevisionBump.WARNING);
+    }
+
+    @Slow
+    @Test
+    void shouldKeepTheRevisionAndTheHistoryOnRequest() {
+        final Numbers saved;
+        try (InProcessNodes nodes = new InProcessNodes(folder.resolve("old"), 7, 1);
+                KvClient client = nodes.connect()) {
+            client.limitHistory(HistoryLimits.EVERYTHING);
+            saved = Numbers.takenFrom(client);
+            backUp(nodes);
+        }
+
+        assertThat(restore("new --nodes 1 --keep-revisions")).isZero();
+
+        try (InProcessNodes nodes = new InProcessNodes(folder.resolve("new"), 8, 1);
+                KvClient client = nodes.connect()) {
+            assertThat(Numbers.takenFrom(client).revision).isEqualTo(saved.revision + 1);
+            assertThat(isCompacted(client, saved.revision)).isFalse();
+        }
     }
 
     @Thorough
     @Test
     void shouldSkipTheNumbersOfEachRestoredGroup() {
-        final long revision;
+        Numbers given;
         try (TestHosts hosts = hosts("old", 45)) {
             hosts.create(IntStream.of(1, 2), 1);
-            revision = put(hosts, 1).revision();
-            put(hosts, 2);
+            put(hosts, 1);
+            final Numbers saved = put(hosts, 2);
             assertThat(run("create --all-groups --to " + folder.resolve("backup") + " --at " + hosts.clientAddresses()))
                     .isZero();
             final String replace = "restore-group " + folder.resolve("backup") + " --replace --at "
                     + hosts.clientAddresses() + " --group ";
+            given = put(hosts, 1);
 
-            assertThat(run(replace + "1 --bump-revision " + BUMP)).isZero();
-            assertSkipped(hosts, 1, revision);
-            // The same options give the same group, so a repeated command keeps the later put.
-            assertThat(run(replace + "1 --bump-revision " + BUMP)).isZero();
-            assertThat(put(hosts, 1).revision()).isEqualTo(revision + BUMP + 2);
+            assertThat(run(replace + "1")).isZero();
+            given = assertSkipped(hosts, 1, given);
+            // A repeated command keeps the later put.
+            assertThat(run(replace + "1")).isZero();
+            assertThat(put(hosts, 1).revision).isEqualTo(given.revision + 1);
             assertThat(run(replace.replace("backup", "backup/group-1.snapshot") + "2 --bump-revision 1"))
                     .isEqualTo(CommandLine.ExitCode.SOFTWARE);
             assertThat(errors.toString()).contains("backup of another group").doesNotContain("warning");
-            assertThat(run(replace + "2")).isZero();
-            assertThat(errors.toString()).contains(RevisionBump.WARNING);
+            assertThat(run(replace + "2 --keep-revisions")).isZero();
+            assertThat(put(hosts, 2).revision).isEqualTo(saved.revision + 1);
+            given = put(hosts, 1);
         }
 
-        assertThat(restore("new --nodes 1 --bump-revision " + BUMP)).isZero();
+        assertThat(restore("new --nodes 1")).isZero();
 
-        assertThat(folder).isDirectoryNotContaining("glob:**.restoring*");
         try (TestHosts hosts = hosts("new", 8)) {
-            assertSkipped(hosts, 1, revision);
-            assertSkipped(hosts, 2, revision);
+            assertSkipped(hosts, 1, given);
+            assertSkipped(hosts, 2, given);
         }
+    }
+
+    private void backUp(final InProcessNodes nodes) {
+        assertThat(run("create --to " + folder.resolve("backup") + " --at " + nodes.clientAddresses()))
+                .isZero();
     }
 
     @Thorough
@@ -162,19 +232,20 @@ class RevisionBumpTest {
                 .build());
     }
 
-    private static KvTxnResult put(final TestHosts hosts, final int groupId) {
+    private static Numbers put(final TestHosts hosts, final int groupId) {
         Spin.until(() -> hosts.leader(groupId).status().commandVersion() == KvRequestLayout.COMMAND_VERSION);
         try (KvClient client = open(hosts, groupId)) {
-            return client.transact(KvTxn.create().then(KvPut.of(KEY, KEY)));
+            return Numbers.takenFrom(client);
         }
     }
 
-    private static void assertSkipped(final TestHosts hosts, final int groupId, final long revision) {
+    private static Numbers assertSkipped(final TestHosts hosts, final int groupId, final Numbers given) {
         try (KvClient client = open(hosts, groupId)) {
-            assertThat(client.state().revision()).isEqualTo(revision + BUMP);
-            assertThat(Objects.requireNonNull(client.get(KEY)).value()).isEqualTo(KEY);
-            assertThat(isCompacted(client, revision + BUMP - 1)).isTrue();
-            assertThat(client.put(new byte[1], KEY).version()).isGreaterThan(BUMP);
+            // No write is needed for that.
+            Spin.poll(() -> client.state().revision() > given.revision);
+            assertThat(isCompacted(client, given.revision + 1)).isTrue();
+            assertThat(Objects.requireNonNull(client.get(OTHER)).value()).isEqualTo(KEY);
+            return Numbers.takenFrom(client).assertAbove(given);
         }
     }
 
@@ -183,7 +254,7 @@ class RevisionBumpTest {
     @CsvSource({
         "--bump-revision 0, out of range",
         "--bump-revision 1000000000000001, out of range",
-        "--mark-compacted, cannot be used alone"
+        "--keep-revisions --bump-revision 9, contradicts"
     })
     void shouldRejectInvalidOptions(final String options, final String expected) {
         assertThat(restore("new " + options)).isEqualTo(CommandLine.ExitCode.USAGE);
