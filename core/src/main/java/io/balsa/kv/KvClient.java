@@ -244,7 +244,11 @@ public final class KvClient implements AutoCloseable {
                 return new KvEntry(key.clone(), value, KvResponseLayout.version(first, 0));
             }
         }
-        throw new KvException(
+        throw keptChanging();
+    }
+
+    private static KvException keptChanging() {
+        return new KvException(
                 KvStatus.MISMATCH,
                 "the value kept changing while it was read in parts: attempts=" + MOST_ATTEMPTS
                         + "; write it less often, or raise max.response.bytes so that it fits into one response");
@@ -278,16 +282,27 @@ public final class KvClient implements AutoCloseable {
     }
 
     /**
-     * Reads one page of the entries whose keys begin with a prefix.
+     * Reads one page of the entries whose keys begin with a prefix. The page shows one moment, but the next page may show a later one. To
+     * read several pages, use {@link #scanAll}.
      *
      * @param after the page starts after this key; null to start with the first key
      * @param limit maximum number of entries, 0 for as many as fit into a response
      * @param keysOnly true to omit the values
      */
     public KvPage scan(final byte[] prefix, final byte @Nullable [] after, final int limit, final boolean keysOnly) {
-        if (limit < 0) {
-            throw new IllegalArgumentException("limit is negative: limit=" + limit);
+        checkLimit(limit);
+        for (int attempt = 0; attempt < MOST_ATTEMPTS; attempt++) {
+            final KvPage page = tryScan(prefix, after, limit, keysOnly);
+            if (page != null) {
+                return page;
+            }
         }
+        throw keptChanging();
+    }
+
+    /** Returns null if an entry that was too large for the response has changed before it was read separately. */
+    private @Nullable KvPage tryScan(
+            final byte[] prefix, final byte @Nullable [] after, final int limit, final boolean keysOnly) {
         final long argument = limit | (keysOnly ? KvRequestLayout.SCAN_KEYS_ONLY : 0);
         final DirectBuffer response =
                 query(request(KvRequestLayout.SCAN, argument, prefix, after == null ? NONE : after));
@@ -311,30 +326,27 @@ public final class KvClient implements AutoCloseable {
             } else if (keysOnly) {
                 entries.add(new KvEntry(key, NONE, version));
             } else {
-                addSeparately(entries, key);
+                final KvEntry entry = get(key);
+                if (entry == null || entry.version() != version) {
+                    return null;
+                }
+                entries.add(entry);
             }
         }
         return new KvPage(entries, KvResponseLayout.hasMore(response, 0) ? next : null);
     }
 
     /**
-     * Reads all entries whose keys begin with a prefix, page by page. Each page shows the store at one point in time. A later page may show
-     * writes that an earlier page does not show.
+     * Reads all entries whose keys begin with a prefix, as they were at one moment; see {@link #read(KvRead, Consumer)}.
      *
      * @param limit maximum number of entries, 0 for all
      * @param keysOnly true to omit the values
      */
     public void scanAll(
             final byte[] prefix, final int limit, final boolean keysOnly, final Consumer<KvEntry> consumer) {
-        int seen = 0;
-        byte @Nullable [] after = null;
-        do {
-            // The loop ends before limit - seen reaches 0, which the server would read as "no limit".
-            final KvPage page = scan(prefix, after, limit == 0 ? 0 : limit - seen, keysOnly);
-            page.entries().forEach(consumer);
-            seen += page.entries().size();
-            after = page.next();
-        } while (after != null && (limit == 0 || seen < limit));
+        checkLimit(limit);
+        new KvScanner(queries)
+                .forEachEntry(prefix, limit, keysOnly, (after, most) -> scan(prefix, after, most, keysOnly), consumer);
     }
 
     /**
@@ -342,7 +354,18 @@ public final class KvClient implements AutoCloseable {
      * response.
      */
     public KvRecords read(final KvRead read) {
-        return KvPagedRead.run(read, queries);
+        return new KvScanner(queries).read(read);
+    }
+
+    /**
+     * Like {@link #read(KvRead)}, but passes the records on as they arrive. In the order of keys, only one page is in memory at a time. All
+     * records show one moment, and the consumer may write to the store.
+     *
+     * @throws KvException with {@link KvStatus#COMPACTED} if the remaining keys have changed, and the store has lost their earlier state.
+     *     The consumer has then got only the first records
+     */
+    public void read(final KvRead read, final Consumer<KvRecord> consumer) {
+        new KvScanner(queries).forEach(read, consumer);
     }
 
     /**
@@ -351,10 +374,6 @@ public final class KvClient implements AutoCloseable {
      * @throws KvException if the store rejects the transaction, see {@link KvStatus}; nothing is changed
      */
     public KvTxnResult transact(final KvTxn transaction) {
-        return KvAfterCheck.run(transaction, this::execute);
-    }
-
-    private KvTxnResult execute(final KvTxn transaction) {
         final KvTxnResult result = KvTxnResult.decode(commands.apply(KvPagedTxn.deferring(transaction.toCommand())));
         return result.isWhole()
                 ? result
@@ -459,17 +478,13 @@ public final class KvClient implements AutoCloseable {
         KvResponses.revision(commands.apply(KvLeaseLayout.revoke(id)));
     }
 
-    /** Returns all leases, without their keys. */
+    /**
+     * Returns all leases of one moment, without their keys.
+     *
+     * @throws KvException if they need several responses, and keep changing while they are read
+     */
     public List<KvLease> leases() {
-        final List<KvLease> leases = new ArrayList<>();
-        long last = 0;
-        byte[] response;
-        do {
-            response = queries.apply(KvLeaseLayout.leases(last));
-            leases.addAll(KvLeaseLayout.decodeLeases(response));
-            last = leases.isEmpty() ? 0 : leases.get(leases.size() - 1).id();
-        } while (KvLeaseLayout.hasMore(response));
-        return leases;
+        return new KvScanner(queries).leases();
     }
 
     /**
@@ -571,11 +586,9 @@ public final class KvClient implements AutoCloseable {
         return connection.use(withoutLogin == this, call);
     }
 
-    /** Reads an entry that was too large for the response of a scan. Adds nothing if the key was deleted after the scan. */
-    private void addSeparately(final List<KvEntry> entries, final byte[] key) {
-        final KvEntry entry = get(key);
-        if (entry != null) {
-            entries.add(entry);
+    private static void checkLimit(final int limit) {
+        if (limit < 0) {
+            throw new IllegalArgumentException("limit is negative: limit=" + limit);
         }
     }
 

@@ -168,9 +168,14 @@ public final class KvRead implements KvOperation {
         return after;
     }
 
-    /** Returns whether the read takes its start from the record of the key in {@link #after}. */
-    boolean needsAfter() {
-        return after.length > 0 && sort() != KvSort.KEY && !range.isOneKey() && !isCountOnly();
+    /** Returns whether the read returns each key of its range, from the lowest one upwards. */
+    boolean isInKeyOrder() {
+        return order == KvSort.KEY.ordinal()
+                && Arrays.stream(options, KvItemLayout.MIN_MOD_REVISION, OPTIONS).allMatch(option -> option == 0);
+    }
+
+    int flags() {
+        return flags;
     }
 
     KvRange range() {

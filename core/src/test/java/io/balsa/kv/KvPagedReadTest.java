@@ -182,11 +182,11 @@ class KvPagedReadTest {
         client.transact(KvTxn.create().then(KvPut.of(KEY, LARGE)));
         try (KvHarness behind = new KvHarness(RESPONSE_BYTES)) {
             final Iterator<KvHarness> nodes = List.of(kv, behind, behind).iterator();
-            final KvRecords found = KvPagedRead.run(KvRead.of(KvRange.all()), query -> {
+            final KvRecords found = new KvScanner(query -> {
                 final KvHarness node = nodes.next();
                 node.query(new UnsafeBuffer(query), 0, query.length);
                 return node.responseBytes();
-            });
+            }).read(KvRead.of(KvRange.all()));
             assertThat(found.records()).isEmpty();
         }
     }

@@ -75,10 +75,7 @@ public final class KvReads {
         }
     }
 
-    /**
-     * Returns whether a sorted read has no record to continue after. Call {@link #show} first. Only queries are rejected for this, because
-     * commands must get the same response from each release.
-     */
+    /** Returns whether a sorted read has no record to continue after. Call {@link #show} first. */
     boolean lacksAfter(final KvItem read) {
         return read.afterLength() > 0
                 && read.sort() != KvSort.KEY

@@ -26,6 +26,8 @@ final class KvResultWriter {
     private int kind;
     private final byte[] nextKey = new byte[KvRequestLayout.MAX_KEY_LENGTH];
     private int nextKeyLength;
+    private boolean hasVersions;
+    private boolean isCut;
 
     /**
      * Begins a response.
@@ -35,10 +37,22 @@ final class KvResultWriter {
      */
     boolean begin(final ResponseWriter target, final int resultCount) {
         buffer = target.buffer();
+        hasVersions = false;
+        isCut = false;
         used = KvResultLayout.HEADER_LENGTH;
         final long headers = (long) resultCount * KvResultLayout.RESULT_HEADER_LENGTH;
         limit = (int) Math.max(0, target.capacity() - headers);
         return used + headers <= target.capacity();
+    }
+
+    /** Makes the records of this response contain their versions in place of their leases. */
+    void showVersions() {
+        hasVersions = true;
+    }
+
+    /** Returns whether this response lacks records, or the end of a value. */
+    boolean isCut() {
+        return isCut;
     }
 
     /** Begins the result of an operation. The caller adds the records next. Returns the offset of the result. */
@@ -66,7 +80,8 @@ final class KvResultWriter {
             return false;
         }
         final int held = Math.min(room, wanted);
-        used = put(buffer, used, entry, valueFrom, held);
+        isCut |= held < wanted;
+        used = put(buffer, used, entry, valueFrom, held, hasVersions ? entry.version() : entry.leaseId());
         recordCount++;
         return true;
     }
@@ -78,9 +93,19 @@ final class KvResultWriter {
             final RecordView entry,
             final int valueFrom,
             final int heldLength) {
+        return put(target, offset, entry, valueFrom, heldLength, entry.leaseId());
+    }
+
+    private static int put(
+            final MutableDirectBuffer target,
+            final int offset,
+            final RecordView entry,
+            final int valueFrom,
+            final int heldLength,
+            final long leaseOrVersion) {
         final int keyLength = entry.keyLength();
         KvResultLayout.putRecord(
-                target, offset, entry.createRevision(), entry.modRevision(), entry.changeCount(), entry.leaseId());
+                target, offset, entry.createRevision(), entry.modRevision(), entry.changeCount(), leaseOrVersion);
         KvResultLayout.putRecordLengths(target, offset, keyLength, entry.valueLength(), heldLength);
         final int value = offset + KvResultLayout.RECORD_HEADER_LENGTH + keyLength;
         target.putBytes(value - keyLength, entry.keyBuffer(), entry.keyOffset(), keyLength);
@@ -101,7 +126,9 @@ final class KvResultWriter {
 
     /** Ends the result that was begun last. */
     void endResult(final int flags, final long count, final long revision) {
-        KvResultLayout.putResult(buffer, start, used - start, kind, flags, recordCount, count, revision);
+        isCut |= (flags & KvResultLayout.IS_CUT) != 0;
+        final int allFlags = hasVersions ? flags | KvResultLayout.HAS_VERSIONS : flags;
+        KvResultLayout.putResult(buffer, start, used - start, kind, allFlags, recordCount, count, revision);
     }
 
     /** Ends the result that was begun last as a deferred one, and discards its records. */

@@ -49,6 +49,9 @@ final class KvRevisions {
             return;
         }
         results.begin(response, 1);
+        if (item.has(KvItemLayout.WITH_VERSIONS)) {
+            results.showVersions();
+        }
         if (isSlice || (canSlice && item.has(KvItemLayout.MAY_DEFER))) {
             store.visits().allow(KvReads.STEP_VISITS);
         }
@@ -61,6 +64,10 @@ final class KvRevisions {
         } finally {
             // A command must never pause.
             store.visits().allow(Long.MAX_VALUE);
+        }
+        if (item.has(KvItemLayout.WITH_COMPACTED) || (results.isCut() && item.has(KvItemLayout.MAY_DEFER))) {
+            // The client will ask for the next page at this revision.
+            store.holdChanges();
         }
         results.finish(response, true, 1, store.revision());
     }

@@ -5,6 +5,7 @@ import io.balsa.kv.KvStatus;
 import io.balsa.kv.protocol.KvItem;
 import io.balsa.kv.protocol.KvItemLayout;
 import io.balsa.kv.protocol.KvRequestLayout;
+import io.balsa.kv.protocol.KvResultLayout;
 import io.balsa.kv.store.BPlusTree;
 import io.balsa.kv.store.RevisionStore;
 import io.balsa.statemachine.ResponseWriter;
@@ -36,6 +37,8 @@ public final class KvTransactions {
     private int kindsToCheck;
     /** Number of keys in the ranges that will be deleted. A key that is in two ranges counts twice. */
     private long deletedCount;
+    /** Whether the chosen branches contain a put or a delete. */
+    private boolean writes;
 
     KvTransactions(final RevisionStore store, final KvReads reads, final KvResultWriter results) {
         this.store = store;
@@ -62,6 +65,7 @@ public final class KvTransactions {
         resultCount = 0;
         kindsToCheck = 0;
         deletedCount = 0;
+        writes = false;
         decide(buffer, offset);
         KvStatus status = conditions.isOverLimit() ? KvStatus.TOO_MANY_KEYS : KvStatus.OK;
         for (int kind = KvItemLayout.PUT; kind <= KvItemLayout.READ && status == KvStatus.OK; kind++) {
@@ -120,6 +124,7 @@ public final class KvTransactions {
         for (int i = count(buffer, block, isThen); i > 0; i--) {
             resultCount++;
             final int end = item.wrap(buffer, at).end();
+            writes |= item.kind() == KvItemLayout.PUT || item.kind() == KvItemLayout.DELETE;
             if (item.kind() == KvItemLayout.TRANSACTION) {
                 decide(buffer, item.valueOffset());
             } else if (!isPlainPut(item)) {
@@ -161,12 +166,8 @@ public final class KvTransactions {
             final KvStatus status = operation.number() > 0 && !store.limits().keepSomething()
                     ? KvStatus.COMPACTED
                     : reads.check(operation);
-            final boolean isQuery = version == BPlusTree.NO_VERSION;
-            if (status == KvStatus.OK && isQuery && operation.afterLength() > 0) {
-                reads.show(operation, 0);
-                if (reads.lacksAfter(operation)) {
-                    return KvStatus.NOT_FOUND;
-                }
+            if (status == KvStatus.OK && !writes && lacksAfter(operation)) {
+                return KvStatus.NOT_FOUND;
             }
             if (status == KvStatus.OK) {
                 deferrals.decide(operation);
@@ -212,13 +213,26 @@ public final class KvTransactions {
     }
 
     private void read(final KvItem read) {
-        if (deferrals.next()) {
+        final boolean isDeferred = deferrals.next();
+        if (writes && lacksAfter(read)) {
+            // The writes decide whether the key exists, so it is too late for a rejection.
+            results.beginResult(KvItemLayout.READ);
+            results.endResult(KvResultLayout.IS_CUT, 0, store.revision());
+        } else if (isDeferred) {
             results.beginResult(KvItemLayout.READ);
             results.endDeferred(store.revision());
         } else {
             reads.show(read, 0);
             reads.run(read, commandVersion, results);
         }
+    }
+
+    private boolean lacksAfter(final KvItem read) {
+        if (commandVersion < KvRequestLayout.CHECKED_AFTER_SINCE || read.afterLength() == 0) {
+            return false;
+        }
+        reads.show(read, 0);
+        return reads.lacksAfter(read);
     }
 
     private void put(final KvItem put) {

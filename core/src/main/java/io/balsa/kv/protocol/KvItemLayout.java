@@ -50,6 +50,8 @@ public final class KvItemLayout {
     public static final int WITH_PREVIOUS = 1;
     /** A put keeps the current value of the key. */
     public static final int KEEP_VALUE = 2;
+    /** A query of one read returns the version of each record in place of its lease. Older nodes ignore this. */
+    public static final int WITH_VERSIONS = 2;
     /** A put keeps the current lease of the key. */
     public static final int KEEP_LEASE = 4;
     /** A read returns only the keys, without their values. */

@@ -56,6 +56,8 @@ public final class KvResultLayout {
     public static final int IS_THEN = 4;
     /** The result is a slice. If the read must continue, the first key of the next slice follows the result. */
     public static final int IS_SLICE = 8;
+    /** The field {@code lease} of each record contains its version. */
+    public static final int HAS_VERSIONS = 16;
 
     /** The {@code count} of a read that needs too much work for one step. The result is cut before its first record. */
     public static final long DEFERRED = -1;

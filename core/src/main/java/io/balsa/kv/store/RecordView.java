@@ -52,6 +52,11 @@ public final class RecordView {
         return keyLength;
     }
 
+    /** Returns the version of the last change. */
+    public long version() {
+        return LeafEntry.version(page, payload);
+    }
+
     /** Returns the revision that created the key. */
     public long createRevision() {
         return LeafEntry.createRevision(page, payload);

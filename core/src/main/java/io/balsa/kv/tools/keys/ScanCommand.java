@@ -1,6 +1,5 @@
 package io.balsa.kv.tools.keys;
 
-import io.balsa.kv.KvClient;
 import io.balsa.kv.KvRange;
 import io.balsa.kv.KvRead;
 import io.balsa.kv.KvRecord;
@@ -16,6 +15,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "scan",
         description = "Print each key and its value, separated by a tab, in key order."
+                + " All lines show one moment; if that is not possible, the command fails."
                 + " A line break in a key or value is shown as \\n.")
 public final class ScanCommand implements Callable<Integer> {
     @Mixin
@@ -69,24 +69,8 @@ public final class ScanCommand implements Callable<Integer> {
             return store.with(client ->
                     out.println(client.read(KvRead.of(range).countOnly()).count()));
         }
-        if (keys.isPrefix() && sort == KvSort.KEY && !isReversed && !withRevisions) {
-            return store.with(client -> printPages(client, range.from()));
-        }
         final KvRead read = KvRead.of(range).sortedBy(sort, isReversed).limit(limit);
-        return store.with(client ->
-                client.read(keysOnly ? read.keysOnly() : read).records().forEach(this::print));
-    }
-
-    /**
-     * Prints the records page by page. Only one page is in memory at a time. This method also works with nodes that run Balsa's first
-     * release.
-     */
-    private void printPages(final KvClient client, final byte[] prefix) {
-        client.scanAll(
-                prefix,
-                limit,
-                keysOnly,
-                entry -> RecordLine.print(out, "", entry.key(), keysOnly ? null : entry.value()));
+        return store.with(client -> client.read(keysOnly ? read.keysOnly() : read, this::print));
     }
 
     private void print(final KvRecord record) {
