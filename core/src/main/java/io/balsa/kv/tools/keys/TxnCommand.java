@@ -16,6 +16,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
@@ -48,6 +49,9 @@ public final class TxnCommand implements Callable<Integer> {
     @Parameters(arity = "1..*", paramLabel = "WORD", description = "Conditions and operations.")
     private List<String> words = List.of();
 
+    @Option(names = "--all", description = "Allow an empty PREFIX or START, which may delete all keys.")
+    private boolean mayDeleteAll;
+
     public TxnCommand(final StoreClients clients, final PrintStream out) {
         store = new StoreOption(clients);
         this.out = out;
@@ -55,7 +59,7 @@ public final class TxnCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        final KvTxn transaction = TxnWords.parse(words);
+        final KvTxn transaction = TxnWords.parse(words, mayDeleteAll);
         try (KvClient client = store.connect()) {
             final KvTxnResult result = client.transact(transaction);
             final boolean isPrinted = tryPrint(client, transaction, result);

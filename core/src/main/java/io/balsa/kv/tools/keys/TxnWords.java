@@ -17,14 +17,19 @@ import org.jspecify.annotations.Nullable;
 /** Reads a transaction from the command-line arguments of {@link TxnCommand}. */
 final class TxnWords {
     private final Queue<String> words;
+    private final boolean mayDeleteAll;
 
-    private TxnWords(final List<String> words) {
+    private TxnWords(final List<String> words, final boolean mayDeleteAll) {
         this.words = new ArrayDeque<>(words);
+        this.mayDeleteAll = mayDeleteAll;
     }
 
-    /** @throws IllegalArgumentException when the words do not form a transaction */
-    static KvTxn parse(final List<String> words) {
-        return new TxnWords(words).transaction(0);
+    /**
+     * @param mayDeleteAll whether a deletion may have an empty prefix or start
+     * @throws IllegalArgumentException when the words do not form a transaction
+     */
+    static KvTxn parse(final List<String> words, final boolean mayDeleteAll) {
+        return new TxnWords(words, mayDeleteAll).transaction(0);
     }
 
     /** @param depth number of enclosing transactions */
@@ -84,8 +89,8 @@ final class TxnWords {
         return switch (verb) {
             case "put" -> KvPut.of(key(verb), bytes(verb));
             case "delete" -> KvDelete.of(KvRange.key(key(verb)));
-            case "delete-all" -> KvDelete.of(KvRange.prefix(bytes(verb)));
-            case "delete-range" -> KvDelete.of(RangeOption.between(next(verb), next(verb)));
+            case "delete-all" -> KvDelete.of(KvRange.prefix(lowerBound(verb)));
+            case "delete-range" -> KvDelete.of(RangeOption.between(lowerBound(verb), next(verb)));
             case "get" -> KvRead.of(KvRange.key(key(verb)));
             case "begin" -> nested(depth + 1);
             default ->
@@ -117,6 +122,16 @@ final class TxnWords {
             throw new IllegalArgumentException("the key is empty in '" + verb + "'; a key needs at least 1 byte");
         }
         return key;
+    }
+
+    /** Returns the prefix or the start of a deletion. An empty one is most likely a variable that a script has not set. */
+    private String lowerBound(final String verb) {
+        final String bound = next(verb);
+        if (bound.isEmpty() && !mayDeleteAll) {
+            throw new IllegalArgumentException("an empty prefix or start may select all keys: operation=" + verb
+                    + "; name the keys, or add --all if you mean that");
+        }
+        return bound;
     }
 
     private byte[] bytes(final String verb) {

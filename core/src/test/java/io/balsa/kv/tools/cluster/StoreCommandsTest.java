@@ -63,7 +63,8 @@ class StoreCommandsTest {
 
             assertThat(run("txn", "missing", "a", "put", "a", "1", "put", "b", "2"))
                     .startsWith("0 OK revision=");
-            assertThat(run("txn", "if", "a", "2", "delete-all", "", "else", "get", "b"))
+            assertThat(run("txn", "delete-all", "")).startsWith("2 ").contains("add --all");
+            assertThat(run("txn", "--all", "if", "a", "2", "delete-all", "", "else", "get", "b"))
                     .startsWith("1 b\t2\na condition does not hold");
             assertThat(run("txn", "put", "a")).startsWith("2 ").contains("too few arguments for 'put'");
             final String lease = run("lease", "grant", "60").substring(2).strip();
