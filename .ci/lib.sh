@@ -114,8 +114,8 @@ run_long_tests() {
 simulate() {
   local arguments pids=() pid status=0
   need_build || return 1
-  # Background jobs ignore Ctrl-C.
-  trap 'kill "${pids[@]}" 2>/dev/null' EXIT
+  # Background jobs ignore Ctrl-C. Only running jobs get the signal: the id of an ended one may belong to another process.
+  trap 'kill $(jobs -pr) 2>/dev/null' EXIT
   for arguments; do
     echo "started: scripts/simulate ${arguments:0:300}"
     "${LIMIT[@]}" scripts/simulate $arguments > >(tee "$LOGS/$stage-${#pids[@]}.log" 8>&-) 2>&1 &

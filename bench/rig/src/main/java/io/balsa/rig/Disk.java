@@ -6,11 +6,25 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
-/** A real file system of a fixed size. It needs Linux and root. Threading: one thread. */
+/**
+ * A real file system of a fixed size. It needs Linux and root.
+ *
+ * <p>Another process may unmount the disk. Its path then leads to a file system of the machine, so each operation checks the device first.
+ *
+ * <p>Threading: one thread.
+ */
 public final class Disk implements AutoCloseable {
-    /** EXT4_IOC_SHUTDOWN with EXT4_GOING_FLAGS_NOLOGFLUSH: the file system stops, and writes neither its data nor its journal. */
-    private static final String SHUT_DOWN =
-            "open(my $disk, '<', $ARGV[0]) or die $!; ioctl($disk, 0x8004587D, my $how = pack('L', 2)) or die $!";
+    /**
+     * EXT4_IOC_SHUTDOWN with EXT4_GOING_FLAGS_NOLOGFLUSH: the file system stops, and writes neither its data nor its journal. The script
+     * checks the device of the opened folder, which no later unmount can change.
+     */
+    private static final String SHUT_DOWN = """
+        open(my $disk, '<', $ARGV[1]) or die $!;
+        (stat $disk)[0] == $ARGV[0] or die 'another file system is at this path';
+        ioctl($disk, 0x8004587D, my $how = pack('L', 2)) or die $!
+        """;
+
+    private static final long NOT_MOUNTED = -1;
 
     private static final int PAGE_BYTES = 4096;
     /** The last bytes are written page by page, because the file system needs some of them for itself. */
@@ -20,7 +34,7 @@ public final class Disk implements AutoCloseable {
     private final Path image;
     private final Path filler;
     private final Path unsynced;
-    private boolean isMounted;
+    private long device = NOT_MOUNTED;
 
     private Disk(final Path path) throws IOException {
         this.path = Files.createDirectories(path);
@@ -49,22 +63,43 @@ public final class Disk implements AutoCloseable {
                 "-J",
                 "size=" + (mib < 256 ? 4 : 32),
                 disk.image);
-        disk.mount();
+        disk.mountImage();
         return disk;
     }
 
     /** Mounts a file system in memory, which cannot lose its power. Even when it is full, it takes new folders and empty files. */
     public static Disk inMemory(final Path path, final int mib) throws IOException {
         final Disk disk = new Disk(path);
-        Shell.run("mount", "-t", "tmpfs", "-o", "size=" + mib + "m", "tmpfs", path);
-        disk.isMounted = true;
+        disk.mount("tmpfs", "size=" + mib + "m", "tmpfs");
         return disk;
     }
 
-    private void mount() throws IOException {
+    private void mountImage() throws IOException {
         // The journal is then written when a process syncs, and not every five seconds.
-        Shell.run("mount", "-o", "loop,commit=300", image, path);
-        isMounted = true;
+        mount("ext4", "loop,commit=300", image);
+    }
+
+    private void mount(final String type, final String options, final Object source) throws IOException {
+        final long before = deviceOf(path);
+        Shell.run("mount", "-t", type, "-o", options, source, path);
+        final long after = deviceOf(path);
+        device = after == before ? NOT_MOUNTED : after;
+        requireMounted();
+    }
+
+    private static long deviceOf(final Path folder) throws IOException {
+        return (Long) Files.getAttribute(folder, "unix:dev");
+    }
+
+    private boolean isMounted() throws IOException {
+        return device != NOT_MOUNTED && Files.exists(path) && deviceOf(path) == device;
+    }
+
+    private void requireMounted() throws IOException {
+        if (!isMounted()) {
+            throw new IOException("the disk is not mounted, so its path leads to another file system: path=" + path
+                    + "; check what has unmounted it");
+        }
     }
 
     /** Returns the mount point. */
@@ -74,6 +109,7 @@ public final class Disk implements AutoCloseable {
 
     /** Takes all free space except for some bytes. Returns whether no more than these are free afterwards. */
     public boolean fill(final long leftBytes) throws IOException {
+        requireMounted();
         try (OutputStream out = Files.newOutputStream(filler, StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
             final long bulkBytes = freeBytes() - leftBytes - WRITTEN_BYTES;
             if (bulkBytes > 0) {
@@ -90,37 +126,44 @@ public final class Disk implements AutoCloseable {
         }
     }
 
-    private long freeBytes() {
-        return path.toFile().getUsableSpace();
+    /** Checks the device afterwards, so that the free space of another file system never decides how much is written. */
+    private long freeBytes() throws IOException {
+        final long bytes = path.toFile().getUsableSpace();
+        requireMounted();
+        return bytes;
     }
 
     /** Releases what {@link #fill} has taken. The deletion is synced, so a power cut does not fill the disk again. */
     public void free() throws IOException {
+        requireMounted();
         Files.deleteIfExists(filler);
         Shell.run("sync", path);
     }
 
     /** Drops the files above 64 KiB from the page cache. Pages that are mapped or not yet written stay. */
     public void cool() throws IOException {
+        requireMounted();
         // A file may be deleted meanwhile, and a disk without power cannot be read.
         Shell.run("sh", "-c", "find \"$0\" -type f -size +64k -exec dd if={} iflag=nocache count=0 ';'; true", path);
     }
 
     /** Loses all that is not synced. The processes that use the disk must be dead. */
     public void cutPower() throws IOException {
+        requireMounted();
         Files.writeString(unsynced, "lost");
-        Shell.run("perl", "-e", SHUT_DOWN, path);
+        Shell.run("perl", "-e", SHUT_DOWN, device, path);
     }
 
     /** Mounts the disk after a power cut. Returns whether a write without a sync was really lost. */
     public boolean boot() throws IOException {
+        requireMounted();
         Shell.run("umount", path);
-        isMounted = false;
+        device = NOT_MOUNTED;
         // A mount namespace that was created meanwhile has a copy of the mount, which keeps the stopped file system
         // alive. Deleting the mount point ends all copies.
         Files.delete(path);
         Files.createDirectory(path);
-        mount();
+        mountImage();
         final boolean isLost = !Files.exists(unsynced) || Files.size(unsynced) == 0;
         Files.deleteIfExists(unsynced);
         return isLost;
@@ -129,8 +172,8 @@ public final class Disk implements AutoCloseable {
     /** Unmounts the disk, and keeps its image. */
     @Override
     public void close() throws IOException {
-        if (isMounted) {
-            isMounted = false;
+        if (isMounted()) {
+            device = NOT_MOUNTED;
             Shell.run("umount", "--lazy", path);
         }
     }

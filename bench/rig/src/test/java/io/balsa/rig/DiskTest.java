@@ -11,8 +11,11 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class DiskTest {
     @TempDir
@@ -38,6 +41,29 @@ class DiskTest {
             assertThat(disk.boot()).isTrue();
             assertThat(file).hasContent("synced");
             assertThat(other.toFile().length()).isZero();
+        }
+    }
+
+    /** The enclosing file system is a disk of this test, too. So a failure cannot harm the machine. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldLeaveOtherFileSystemsAloneWhenItWasUnmounted(final boolean isReplaced) throws IOException {
+        try (Disk enclosing = mount()) {
+            final Path path = enclosing.path().resolve("inner");
+            final Disk disk = Disk.inMemory(path, 1);
+            Shell.run("umount", path);
+            try (Disk other = isReplaced ? Disk.ext4(path, 16) : null) {
+                final Path filler = Files.writeString(path.resolve("filler"), "foreign");
+
+                assertThat(List.<ThrowingCallable>of(
+                                disk::cutPower, () -> disk.fill(0), disk::free, disk::cool, disk::boot))
+                        .allSatisfy(fault -> assertThatThrownBy(fault).hasMessageContaining("not mounted"));
+                disk.close();
+
+                assertThat(filler).hasContent("foreign");
+                assertThat(path.resolve("unsynced")).doesNotExist();
+                assertThat((other == null ? enclosing : other).fill(1 << 20)).isTrue();
+            }
         }
     }
 

@@ -148,6 +148,11 @@ public final class NodeProcesses implements AutoCloseable {
         }
     }
 
+    /** Stops or continues one node, on its own machine. */
+    public void pause(final int node, final boolean isPaused) throws IOException {
+        machine(node).pauseOne(pid(node), isPaused);
+    }
+
     /** See {@link Machine#findDescendants}. */
     public void findDescendants() throws IOException {
         for (final Machine machine : machines) {

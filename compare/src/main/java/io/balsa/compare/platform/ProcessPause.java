@@ -2,6 +2,7 @@ package io.balsa.compare.platform;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -12,17 +13,31 @@ import org.jspecify.annotations.Nullable;
  * <p>One shell sends all signals until {@link #end}, so a pause costs no new process. A stopped process cannot notice that this JVM was killed.
  * So the shell continues the processes when its input ends.
  *
+ * <p>A stopped process may be killed, and another process may get its id. So this JVM names the survivors that the shell must continue.
+ * Without this JVM, the shell compares their start times in {@code /proc}, if the system has it.
+ *
  * <p>Threading: one thread at a time.
  */
 public final class ProcessPause {
     /** Whether this system can stop processes. */
     public static final boolean IS_POSSIBLE = OperatingSystem.CURRENT.canPause();
 
-    private static final String SCRIPT =
-            "trap '' HUP INT TERM PIPE; while read pids; do kill -STOP $pids; echo; read end; kill -CONT $pids; done";
+    static final String SCRIPT = """
+        trap '' HUP INT TERM PIPE
+        mark() { stat=; read -r stat <"/proc/$1/stat"; set -- "$1" ${stat##*) }; mark=$1:${21}; }
+        while read -r pids; do
+          kill -STOP $pids
+          marks=
+          for pid in $pids; do mark "$pid"; marks="$marks $mark"; done
+          echo
+          read -r pids || for old in $marks; do mark "${old%:*}"; [ "$mark" != "$old" ] || pids="$pids ${old%:*}"; done
+          kill -CONT $pids
+        done
+        """;
 
     private @Nullable Process shell;
-    private boolean hasStopped;
+    /** Null unless processes are stopped. */
+    private @Nullable List<ProcessHandle> stopped;
 
     /** Stops the given processes, or continues those that were stopped and ends the shell. */
     public void set(final boolean isPaused, final Stream<ProcessHandle> processes) throws IOException {
@@ -35,32 +50,34 @@ public final class ProcessPause {
 
     /** Stops processes, unless some are stopped already. */
     public void begin(final Stream<ProcessHandle> processes) throws IOException {
-        if (hasStopped || !IS_POSSIBLE) {
+        if (stopped != null || !IS_POSSIBLE) {
             return;
         }
-        final String pids = processes
-                .filter(ProcessHandle::isAlive)
-                .map(process -> Long.toString(process.pid()))
-                .collect(Collectors.joining(" "));
+        final List<ProcessHandle> chosen = processes.toList();
         if (shell == null) {
             shell = new ProcessBuilder("/bin/sh", "-c", SCRIPT)
                     .redirectError(ProcessBuilder.Redirect.DISCARD)
                     .start();
         }
-        tell(shell, pids);
+        tell(shell, chosen);
         shell.getInputStream().read();
-        hasStopped = true;
+        stopped = chosen;
     }
 
     /** Continues the stopped processes, and keeps the shell for the next pause. */
     public void resume() throws IOException {
-        if (shell != null && hasStopped) {
-            tell(shell, "");
-            hasStopped = false;
+        if (shell != null && stopped != null) {
+            tell(shell, stopped);
+            stopped = null;
         }
     }
 
-    private static void tell(final Process shell, final String line) throws IOException {
+    private static void tell(final Process shell, final List<ProcessHandle> processes) throws IOException {
+        // A handle knows the start time of its process, so it is not alive for a later process with the same id.
+        final String line = processes.stream()
+                .filter(ProcessHandle::isAlive)
+                .map(process -> Long.toString(process.pid()))
+                .collect(Collectors.joining(" "));
         shell.getOutputStream().write((line + "\n").getBytes(StandardCharsets.US_ASCII));
         shell.getOutputStream().flush();
     }
@@ -68,10 +85,14 @@ public final class ProcessPause {
     /** Continues the stopped processes, and ends the shell. */
     public void end() throws IOException {
         if (shell != null) {
+            // Ctrl-C can end a shell that has only just started.
+            if (shell.isAlive()) {
+                resume();
+            }
             shell.getOutputStream().close();
             shell.onExit().join();
             shell = null;
-            hasStopped = false;
+            stopped = null;
         }
     }
 }

@@ -214,6 +214,14 @@ public final class LocalMachine implements Machine {
     }
 
     @Override
+    public synchronized void pauseOne(final long pid, final boolean isPaused) throws IOException {
+        final Guardian guardian = processes.get(pid);
+        if (guardian != null) {
+            guardian.pause(isPaused);
+        }
+    }
+
+    @Override
     public void runTool(final String mainClass, final List<String> arguments) throws IOException {
         try {
             Class.forName(mainClass).getMethod("main", String[].class).invoke(null, (Object)

@@ -87,6 +87,9 @@ public interface Machine extends AutoCloseable {
     /** Stops (SIGSTOP) or continues all started and spawned processes. */
     void pause(boolean isPaused) throws IOException;
 
+    /** Stops or continues one process from {@link #start}. Does nothing for any other id. */
+    void pauseOne(long pid, boolean isPaused) throws IOException;
+
     /** Calls the main method of a tool inside the JVM that serves this machine, which saves the start of another one. */
     void runTool(String mainClass, List<String> arguments) throws IOException;
 

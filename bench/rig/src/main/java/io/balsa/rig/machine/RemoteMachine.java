@@ -234,6 +234,11 @@ public final class RemoteMachine implements Machine {
     }
 
     @Override
+    public void pauseOne(final long pid, final boolean isPaused) throws IOException {
+        call(Void.class, "pauseOne", pid, isPaused);
+    }
+
+    @Override
     public void runTool(final String mainClass, final List<String> arguments) throws IOException {
         call(Void.class, "runTool", mainClass, arguments);
     }

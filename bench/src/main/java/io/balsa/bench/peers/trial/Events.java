@@ -11,7 +11,6 @@ import io.balsa.bench.peers.system.PeerSystem;
 import io.balsa.bench.peers.system.StoreLoad;
 import io.balsa.bench.peers.system.StoreSystem;
 import io.balsa.bench.stats.LatencyTrack;
-import io.balsa.compare.platform.ProcessPause;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;
@@ -106,12 +105,11 @@ final class Events {
     /** Stops the leader until the others have elected a new one. It then goes on as a follower, so no node is missing or new. */
     private boolean tryChangeLeader(final PeerLoad load) throws IOException, InterruptedException {
         final int old = leader(load);
-        final ProcessPause pause = new ProcessPause();
-        pause.set(true, ProcessHandle.of(nodes.processes().pid(old)).stream());
+        nodes.processes().pause(old, true);
         try {
             Thread.sleep(PAUSED_TIMEOUTS * PeerSetup.ELECTION_TIMEOUT_MS);
         } finally {
-            pause.end();
+            nodes.processes().pause(old, false);
         }
         // The old leader needs a moment to learn of the new one.
         Thread.sleep(PeerSetup.ELECTION_TIMEOUT_MS);
