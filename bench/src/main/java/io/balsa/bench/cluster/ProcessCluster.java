@@ -215,6 +215,12 @@ public final class ProcessCluster implements BenchCluster {
         settings.setProperty("node.id", Integer.toString(nodeId));
         settings.setProperty("data.dir", NodeConfig.settingOf(Path.of(folderOf(nodeId))));
         settings.putAll(keys.ofNode(nodeId, machine(nodeId)));
+        if (spec.hasTls()) {
+            settings.putIfAbsent("admin.users", "client");
+        } else if (!processes.isLocal()) {
+            // The nodes hold only generated data, and end with the run.
+            settings.putIfAbsent(NodeSetting.NETWORK_TRUSTED.key(), "1");
+        }
         if (nodeId == topology.slowNodeId()) {
             // A leader follows only its own list. So this node hands over if it wins an election, and no other leader
             // does.

@@ -56,7 +56,17 @@ final class FlagTranslation {
     private static final long DEFAULT_QUOTA_BYTES = 2L << 30;
     private static final long MOST_REQUEST_BYTES = 7 << 20;
 
-    private record Url(boolean isTls, String host, int port) {}
+    /** kubeadm keeps etcd's authority here, and gives the certificate of kube-apiserver the name below. */
+    private static final String KUBEADM_AUTHORITY = "/pki/etcd/ca.crt";
+
+    private static final String KUBEADM_CLIENT = "kube-apiserver-etcd-client";
+
+    private record Url(boolean isTls, String host, int port) {
+        /** Looks up no name, because the node may run elsewhere. */
+        boolean isLoopback() {
+            return host.matches("(?i)localhost|127(\\.\\d+){3}|\\[::1]");
+        }
+    }
 
     /** The flags that are not translated yet. */
     private final Map<String, String> flags;
@@ -107,8 +117,23 @@ final class FlagTranslation {
                 .findFirst()
                 .orElse(listening.get(0));
         set("bind", bound.host + ":" + bound.port + ":" + (own.port + portOffset));
-        final boolean isClientTls = translateClients(own, members);
-        translatePeerTls(own.isTls, isClientTls, NodeCertificate.name(clusterId, nodeId));
+        final boolean isKubeadm = flags.getOrDefault("trusted-ca-file", "").endsWith(KUBEADM_AUTHORITY);
+        final List<Url> clients = translateClients(own, members);
+        final boolean isClientTls = clients.getFirst().isTls;
+        // Also if etcd's peers had no TLS: the port for Balsa's own clients would offer the data without a certificate.
+        if (own.isTls || isClientTls) {
+            translatePeerTls(isClientTls, NodeCertificate.name(clusterId, nodeId));
+            nameAdministrators(isKubeadm);
+        } else if (!bound.isLoopback() || !clients.stream().allMatch(Url::isLoopback)) {
+            // Only the operator knows who can reach the machine.
+            warn("the node does not start with plain ports beyond loopback; turn on TLS, see docs/operate/security.md."
+                    + " Or enable the next line, if only trusted machines can reach etcd.port and both ports in bind");
+            lines.add("# " + NodeSetting.NETWORK_TRUSTED.key() + "=1");
+        }
+        if (members.size() == 1 && !own.isLoopback()) {
+            warn("without imported data, a single member waits until you run: balsa cluster init --at "
+                    + members.getFirst().clientAddress());
+        }
         translateLimits();
         translateTimes();
         items(take("feature-gates", "")).forEach(gate -> explain("feature-gates", gate));
@@ -151,8 +176,8 @@ final class FlagTranslation {
         return peers;
     }
 
-    /** Returns whether clients use TLS. */
-    private boolean translateClients(final Url own, final List<Member> members) {
+    /** Returns the addresses of the port for clients. They have one scheme. */
+    private List<Url> translateClients(final Url own, final List<Member> members) {
         final List<Url> listening = urls("listen-client-urls", "http://localhost:2379");
         final Url main = listening.stream().filter(Url::isTls).findFirst().orElse(listening.get(0));
         final Predicate<Url> fits = url -> url.isTls == main.isTls && url.port == main.port;
@@ -189,26 +214,33 @@ final class FlagTranslation {
                     warn(
                             "unlike in etcd without --client-cert-auth, a client certificate names its user, who needs no password");
                 }
+            } else {
+                warn("unlike in etcd, each client needs a login, or a certificate from tls.authorities");
             }
         }
-        return main.isTls;
+        return listening.stream().filter(fits).toList();
     }
 
-    private void translatePeerTls(final boolean isPeerTls, final boolean isClientTls, final String nodeName) {
-        if (!isPeerTls && !isClientTls) {
-            warn(
-                    "the second port in bind is new. It serves Balsa's own clients and the other members: protect it like etcd.port");
-            return;
-        }
-        // Also if etcd's peers had no TLS: the port for Balsa's own clients would offer the data without a certificate.
+    private void translatePeerTls(final boolean isClientTls, final String nodeName) {
         set("tls.mode", TlsMode.REQUIRED);
         warn("tls.certificate needs the subject alternative name URI:" + nodeName + "; see docs/operate/security.md");
         require("peer-cert-file", "tls.certificate");
         require("peer-key-file", "tls.key");
         require("peer-trusted-ca-file", "tls.authorities");
         if (!isClientTls) {
-            warn(
-                    "a node that requires TLS has no plain port; set etcd.tls.certificate and etcd.tls.key, or tls.mode=OPTIONAL");
+            warn("a node that requires TLS has no plain port; set etcd.tls.certificate and etcd.tls.key."
+                    + " In a trusted network, you can set tls.mode=OPTIONAL and network.trusted=1 instead");
+        }
+    }
+
+    /** Without its compactions, the history of Kubernetes would fill the store. */
+    private void nameAdministrators(final boolean isKubeadm) {
+        warn("only root and the certificates in admin.users may compact, save snapshots and change members;"
+                + " list the common names of the clients that do so, such as that of kube-apiserver");
+        if (isKubeadm) {
+            set("admin.users", KUBEADM_CLIENT);
+        } else {
+            lines.add("# admin.users=");
         }
     }
 

@@ -105,7 +105,7 @@ final class TranslateCommandTest {
                 "--max-request-bytes=33554432 | etcd.max.request.bytes | 7340032",
                 "--heartbeat-interval=500 --election-timeout=5000 | election.ticks | 500",
                 "--unsafe-no-fsync --name x | sync.policy | NEVER",
-                "--listen-peer-urls=http://[::]:9 | bind | [::]:9:7380",
+                "--listen-peer-urls=http://[::1]:9 | bind | [::1]:9:7380",
                 "--listen-metrics-urls=http://[::1]:9 | etcd.metrics.urls | http://[::1]:9",
                 "--data-dir=a\\b/ | data.dir | a\\b-balsa"
             })
@@ -126,6 +126,29 @@ final class TranslateCommandTest {
         translate(Map.of(), ("-- " + flags).split(" ", -1));
 
         assertThat(errors.toString()).contains(warning);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"--listen-peer-urls=http://[::]:9", "--listen-client-urls=http://127.0.0.1:9,http://0.0.0.0:9"})
+    void shouldLeaveItToTheOperatorToTrustTheNetwork(final String flag) throws IOException {
+        assertThat(translate(Map.of(), "--", flag)).doesNotContainKey("network.trusted");
+        assertThat(errors.toString()).contains("does not start with plain ports");
+        assertThat(check()).isEqualTo(2);
+
+        final Path file = folder.resolve("node");
+        Files.writeString(file, Files.readString(file).replace("# network.trusted=1", "network.trusted=1"));
+
+        assertThat(check()).as("%s", errors).isZero();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"/etc/kubernetes/pki/etcd/ca.crt, kube-apiserver-etcd-client", "/etc/etcd/ca.crt,"})
+    void shouldNameAnAdministratorOnlyForKubeadm(final String authority, final String name) throws IOException {
+        final Properties settings =
+                translate(Map.of(), "--", "--listen-client-urls=https://a:1", "--trusted-ca-file=" + authority);
+
+        assertThat(settings.getProperty("admin.users")).isEqualTo(name);
+        assertThat(errors.toString()).contains("admin.users may compact");
     }
 
     @ParameterizedTest

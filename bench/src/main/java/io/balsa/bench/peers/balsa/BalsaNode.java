@@ -43,6 +43,8 @@ public final class BalsaNode {
                         .mapToObj(i -> Member.parse((i + 1) + "=" + setup.addressFor(node, i, BalsaSystem.PEER_PORT)
                                 + ":" + setup.port(i, BalsaSystem.CLIENT_PORT)))
                         .toArray(Member[]::new))
+                // All compared systems use plain connections. The nodes hold only generated data, and end with the run.
+                .set(NodeSetting.NETWORK_TRUSTED, 1)
                 .dataDirectory(setup.data(node));
     }
 

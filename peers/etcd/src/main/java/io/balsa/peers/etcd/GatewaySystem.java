@@ -54,6 +54,7 @@ public final class GatewaySystem extends EtcdApiSystem {
                 "cluster.id=1",
                 "node.id=" + (node + 1),
                 "members=" + members,
+                "network.trusted=1",
                 "data.dir=" + setup.data(node).resolve("data").toAbsolutePath(),
                 "etcd.port=" + setup.port(node, CLIENT_PORT)));
         if (setup.killsNodes()) {
