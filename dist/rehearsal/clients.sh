@@ -22,7 +22,7 @@ stop_writer() {
 
 # tls_flags MODE: prints the JVM flags of a client with the certificate of ann.
 tls_flags() {
-  echo "-Dbalsa.tls.mode=$1 -Dbalsa.tls.certificate=/etc/balsa/ann.pem -Dbalsa.tls.key=/etc/balsa/ann.key -Dbalsa.tls.authorities=/etc/balsa/authorities.pem"
+  echo "-Dbalsa.tls.mode=$1 -Dbalsa.tls.certificate=/etc/balsa/client.pem -Dbalsa.tls.key=/etc/balsa/client.key -Dbalsa.tls.authorities=/etc/balsa/authorities.pem"
 }
 
 count_writes() {

@@ -82,7 +82,7 @@ systemctl() {
     mkdir -p "$state"
     [ "$(stat -c %U "$state")" = "$user" ] || chown -R "$user:" "$state"
     # shellcheck disable=SC2046 # several words are meant
-    start_service setpriv --reuid "$user" --regid "$user" --init-groups env -i -C / PATH=/usr/bin:/bin \
+    start_service setpriv --reuid "$user" --regid "$user" --init-groups env -i -C / PATH=/usr/local/bin:/usr/bin:/bin JAVA_HOME="${JAVA_HOME:-}" \
       $(sed -n 's/^Environment=//p' $unit) $(sed -n "s/^ExecStart=//; T; s/%i/${service#*@}/; p" $unit)
   fi
 }

@@ -17,10 +17,12 @@
         <include>bench</include>
         <include>cache</include>
         <include>cluster</include>
+        <include>install</include>
         <include>lib.sh</include>
         <include>log</include>
         <include>node</include>
         <include>ranges</include>
+        <include>setup</include>
         <include>translate</include>
       </includes>
       <fileMode>0755</fileMode>

@@ -18,8 +18,9 @@ RUN balsa cache || true
 VOLUME /var/lib/balsa
 EXPOSE 7400 7401 7402
 
-# The arguments of the container follow: --cluster-id, --node-id, --members and other settings.
+# Mount the folder that balsa setup has written for this node at /etc/balsa. Arguments of the container replace CMD.
 ENTRYPOINT ["/opt/balsa/bin/balsa", "node", "--set=data.dir=/var/lib/balsa", "--set=monitoring.port=7402"]
+CMD ["--config=/etc/balsa/node.properties"]
 
 # The node listens on its own address, to which its host name leads. Without a majority, a node is not ready, but a restart would not help.
 HEALTHCHECK --interval=5s --start-period=30m CMD ["bash", "-c", "exec 3<>/dev/tcp/$HOSTNAME/7402 && printf 'GET /livez HTTP/1.0\\r\\n\\r\\n' >&3 && read -r _ status _ <&3 && [[ $status = 200 ]]"]

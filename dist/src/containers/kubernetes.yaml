@@ -1,5 +1,7 @@
-# A cluster of three nodes for Kubernetes 1.28 or later. Replace the image, then: kubectl apply -f kubernetes.yaml
-# When all pods are ready: kubectl create configmap balsa-founded --from-literal=CLUSTER_EXISTS=1
+# A cluster of three nodes for Kubernetes 1.28 or later. Replace the image, then run this, with your namespace in place of "default":
+#   balsa setup --admin anna balsa-{1,2,3}.balsa-nodes.default.svc.cluster.local
+#   for id in 1 2 3; do kubectl create secret generic balsa-$id --from-file balsa-setup/node-$id; done
+#   kubectl apply -f kubernetes.yaml
 # docs/operate/operating.md explains how to upgrade it and how to add nodes.
 
 # The names of the nodes, such as balsa-1.balsa-nodes. They must lead to nodes that are not ready, because nodes become ready together.
@@ -43,8 +45,7 @@ spec:
     matchLabels:
       app.kubernetes.io/name: balsa
 ---
-# Connections are not encrypted by default. Only nodes may act as members, and only pods with the label balsa-client as clients.
-# Each client may make backups and change the members, until you enable the users of the store: docs/build/store.md#users-and-roles.
+# Besides a certificate, a client needs the label balsa-client. Only nodes reach the port for members.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -73,13 +74,6 @@ spec:
     - ports:
         - port: 7402
 ---
-apiVersion: v1
-kind: ConfigMap
-metadata:
-  name: balsa-first-start
-data:
-  CLUSTER_EXISTS: "0"
----
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
@@ -105,34 +99,19 @@ spec:
         - name: balsa
           image: registry.example.com/balsa:1
           args:
-            - --cluster-id=7
-            - --node-id=$(NODE_ID)
-            - --members=1=balsa-1.$(DOMAIN):7400:7401,2=balsa-2.$(DOMAIN):7400:7401,3=balsa-3.$(DOMAIN):7400:7401
-            # With this, further pods can join, and the list above stays as it is.
-            - --set=advertise=balsa-$(NODE_ID).$(DOMAIN):7400:7401
+            - --config=/etc/balsa/node-$(NODE_ID)/node.properties
             # This includes localhost, to which kubectl port-forward connects.
             - --set=bind=0.0.0.0
-            # With 1, a pod that has lost its volume never founds a new cluster.
-            - --set=cluster.exists=$(CLUSTER_EXISTS)
-          # The last source wins. It is not in this file, so applying the file again keeps it.
-          envFrom:
-            - configMapRef:
-                name: balsa-first-start
-            - configMapRef:
-                name: balsa-founded
-                optional: true
           env:
             - name: NODE_ID
               valueFrom:
                 fieldRef:
                   fieldPath: metadata.labels['apps.kubernetes.io/pod-index']
-            - name: NAMESPACE
-              valueFrom:
-                fieldRef:
-                  fieldPath: metadata.namespace
-            # A pod knows its own full name before the name server does.
-            - name: DOMAIN
-              value: balsa-nodes.$(NAMESPACE).svc.cluster.local
+            # Commands in the pod use the node's own certificate.
+            - name: BALSA_AT
+              value: /etc/balsa/node-$(NODE_ID)/node.properties
+            - name: BALSA_TLS
+              value: $(BALSA_AT)
           ports:
             - name: peers
               containerPort: 7400
@@ -177,10 +156,17 @@ spec:
               mountPath: /var/lib/balsa
             - name: backups
               mountPath: /backups
-      # A backup waits here until it is copied away, so that it cannot fill the data volume. The folder ends with its pod.
+            - {name: node-1, mountPath: /etc/balsa/node-1}
+            - {name: node-2, mountPath: /etc/balsa/node-2}
+            - {name: node-3, mountPath: /etc/balsa/node-3}
       volumes:
+        # A backup waits here until it is copied away, so that it cannot fill the data volume. The folder ends with its pod.
         - name: backups
           emptyDir: {}
+        # A StatefulSet cannot choose a secret by the number of the pod. For a further node, add a line here and in volumeMounts.
+        - {name: node-1, secret: {secretName: balsa-1, defaultMode: 0440}}
+        - {name: node-2, secret: {secretName: balsa-2, defaultMode: 0440}}
+        - {name: node-3, secret: {secretName: balsa-3, defaultMode: 0440}}
       securityContext:
         runAsNonRoot: true
         runAsUser: 7400

@@ -20,9 +20,19 @@ import java.util.regex.Pattern;
  * <p>The file is UTF-8, with or without a byte order mark, and has the format of {@link Properties#load}. So a backslash in a path is
  * written twice. Spaces after a value are ignored.
  *
+ * <p>At the start of a value, <code>${config.dir}</code> stands for the folder of the file. So the file can move together with its
+ * certificates.
+ *
  * <p>Threading: stateless.
  */
 public final class SettingsFile {
+    /**
+     * Stands for the folder of the file.
+     *
+     * @hidden only the commands use it
+     */
+    public static final String OWN_FOLDER = "${config.dir}";
+
     private static final Logger LOGGER = Logs.named("io.balsa.kv");
 
     /** Matches a line with a backslash that {@link Properties#load} would drop silently. */
@@ -58,9 +68,16 @@ public final class SettingsFile {
         }
         final Properties properties = new Properties();
         for (final String key : entries.stringPropertyNames()) {
-            properties.setProperty(stripped(file, key), stripped(file, entries.getProperty(key)));
+            properties.setProperty(stripped(file, key), expanded(file, stripped(file, entries.getProperty(key))));
         }
         return properties;
+    }
+
+    /** Does not follow links: Kubernetes renews the files of a secret by changing the folder to which their links lead. */
+    private static String expanded(final Path file, final String value) {
+        return value.startsWith(OWN_FOLDER)
+                ? file.toAbsolutePath().getParent() + value.substring(OWN_FOLDER.length())
+                : value;
     }
 
     /**

@@ -5,6 +5,7 @@
  * <pre>
  *   data/      scripts/log and scripts/backup
  *   hosts/     scripts/cluster hosts
+ *   setup/     scripts/setup
  * </pre>
  *
  * <p>These packages do not depend on the key-value store. {@code io.balsa.kv.tools} assembles the programs that the scripts run.

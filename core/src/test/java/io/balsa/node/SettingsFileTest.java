@@ -38,6 +38,12 @@ class SettingsFileTest {
         return Files.write(folder.resolve("node.properties"), text.getBytes(charset));
     }
 
+    @Test
+    void shouldPutItsOwnFolderAtTheStartOfAValue() throws IOException {
+        assertThat(SettingsFile.read(file("a=${config.dir}/node.pem\nb=node.pem\nc=/${config.dir}", UTF_8)))
+                .isEqualTo(Map.of("a", folder + "/node.pem", "b", "node.pem", "c", "/${config.dir}"));
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"\n", "\r\n", "\r", " \t\n"})
     void shouldReadUtf8WithOrWithoutAByteOrderMark(final String lineEnd) throws IOException {
