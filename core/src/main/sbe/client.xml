@@ -131,6 +131,8 @@
         <data name="leaderAddress" id="6" type="text" description="Client address of the leader, host:port; may be empty"/>
         <data name="memberAddresses" id="8" type="text"
               description="Client addresses of the other members, id=host:port,id=host:port; may be empty. Older releases end the message before it"/>
+        <data name="foundingReason" id="10" type="text"
+              description="What a node or host without data waits for. Otherwise, and in older releases, the message ends before it"/>
     </sbe:message>
 
     <sbe:message name="ClientRefused" id="3" description="The node closes the connection after this message. Never changes">
@@ -298,7 +300,8 @@
     <sbe:message name="ChannelClose" id="21" description="The client ends the current channel"/>
 
     <sbe:message name="HostRequest" id="22"
-                 description="Administers a host, on a connection to the host itself, one request at a time; body: a HostCall. Answered by Reply">
+                 description="Administers a host, on a connection to the host itself, one request at a time; body: a HostCall. Answered by Reply.
+                              A RaftNode answers only the call INIT">
         <field name="correlationId" id="1" type="int64" description="Chosen by the client, repeated in the answer"/>
     </sbe:message>
 </sbe:messageSchema>

@@ -116,6 +116,26 @@ public final class Origins {
         return peer != null && !peer.origin.isKnown();
     }
 
+    /** Returns whether a peer has reported on its current connection. */
+    boolean hasReported(final int peerId) {
+        return find(peerId) != null;
+    }
+
+    /** Returns whether the report of a member, which may be this node, shows that it has or had entries. */
+    boolean hasLog(final int memberId) {
+        final OriginReport origin = of(memberId);
+        return origin.isKnown() || origin.unseenIndex() > 0;
+    }
+
+    boolean hasAnyPeerLog() {
+        for (Peer peer = first; peer != null; peer = peer.next) {
+            if (hasLog(peer.id)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /** Returns whether a peer has the same log, as far as this node knows. Only then do the peer's indexes mean something here. */
     public boolean isSame(final int peerId) {
         return differing(peerId) == null;

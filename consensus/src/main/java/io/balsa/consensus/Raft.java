@@ -99,6 +99,15 @@ public class Raft {
     }
 
     /**
+     * Lets a new log begin only with a proof that the cluster is new. The peers must report their {@link #origins}. Call this before any input.
+     *
+     * @hidden only nodes use it
+     */
+    public FoundingProof demandFoundingProof() {
+        return roles.demandFoundingProof();
+    }
+
+    /**
      * Reports that this node has never run before, although it starts from a snapshot. It has confirmed no lease, so it may vote at once. Call
      * this before any input.
      */

@@ -26,6 +26,15 @@ public final class RaftStatus {
         this.roles = roles;
     }
 
+    /**
+     * Returns whether this node has no data, and waits before its first election.
+     *
+     * @hidden only nodes use it
+     */
+    public boolean isFirstElectionDelayed() {
+        return roles.isFirstElectionDelayed();
+    }
+
     /** Returns the current settings. */
     public RaftConfig config() {
         return state.config();

@@ -36,6 +36,9 @@ final class Roles {
     /** Null if the first election was never delayed, or once this node has known a leader. */
     private @Nullable FirstElection firstElection;
 
+    /** Null unless the owner demands it. */
+    private @Nullable FoundingProof foundingProof;
+
     /** Null unless the owner lets the group rest. */
     private @Nullable Rest rest;
 
@@ -226,8 +229,14 @@ final class Roles {
         }
     }
 
+    FoundingProof demandFoundingProof() {
+        foundingProof = new FoundingProof(state, tracker.membership(), lostEntries);
+        return foundingProof;
+    }
+
     boolean isFirstElectionDelayed() {
-        return firstElection != null && firstElection.isDelayed();
+        return (firstElection != null && firstElection.isDelayed())
+                || (foundingProof != null && foundingProof.isAwaited());
     }
 
     // ---- Time
@@ -278,10 +287,11 @@ final class Roles {
         follower.tick();
         // Wait until this node's vote is durable. Otherwise, with slow disks, a new term could cancel every vote.
         if (timer.hasTimedOut() && !isVoteUnderWay()) {
-            if (isFirstElectionDelayed()) {
+            if (firstElection != null && firstElection.isDelayed()) {
                 return;
             }
-            if (isPromotable()) {
+            // Without the proof, the timer starts again. Otherwise all members would campaign when the last one answers.
+            if (isPromotable() && !isFirstElectionDelayed()) {
                 campaign(state.config().preVote(), false);
             } else {
                 timer.restart();
@@ -412,7 +422,7 @@ final class Roles {
         // A pre-vote request contains the term that its sender would start, so the sender's current term is one lower.
         tellerTerm = preVote ? term - 1 : term;
         tellerSharedIndex = state.origins().lastSharedIndex(from);
-        if (state.origins().isForeign(from)) {
+        if (state.origins().isForeign(from) || (foundingProof != null && foundingProof.bars(from, lastIndex))) {
             return false;
         }
         if (term < state.term()) {

@@ -47,7 +47,8 @@ final class LeaderConnection extends MemberConnection {
             problems()
                     .add(
                             node(),
-                            "is not the leader, and knows " + (leaderId == 0 ? "no leader" : "leader " + leaderId));
+                            "is not the leader, and knows " + (leaderId == 0 ? "no leader" : "leader " + leaderId)
+                                    + (welcome.foundingReason().isEmpty() ? "" : ": " + welcome.foundingReason()));
             follow(addressOf(leaderId, welcome.leaderAddress()));
         }
         return leaderId == nodeId();

@@ -224,7 +224,7 @@ final class ChannelDispatcher {
         if (channel.isRoot()) {
             connection.welcome(version, config.clusterId());
         }
-        writer.welcome(channel, host.hasGroups());
+        writer.welcome(channel, host.hasGroups(), host.foundingReason());
         return Verdict.TAKEN;
     }
 
@@ -246,7 +246,8 @@ final class ChannelDispatcher {
                 channel,
                 RefusalReason.UNKNOWN_GROUP,
                 "the host has no replica of the group: groupId=" + groupId + ", nodeId=" + config.nodeId()
-                        + (version == 0 ? "; this host runs many groups, so the client must name one" : ""),
+                        + (version == 0 ? "; this host runs many groups, so the client must name one" : "")
+                        + (host.foundingReason().isEmpty() ? "" : "; " + host.foundingReason()),
                 version == 0 ? "" : host.whereabouts(groupId));
     }
 

@@ -1,11 +1,14 @@
 package io.balsa.gateway;
 
 import io.balsa.client.ResponseStatus;
+import io.balsa.client.hosts.FoundingDesk;
+import io.balsa.client.hosts.HostCall;
 import io.balsa.client.hosts.HostDesk;
 import io.balsa.codec.ClientFrame;
 import io.balsa.codec.sbe.client.HostRequestDecoder;
 import io.balsa.codec.sbe.client.MessageHeaderDecoder;
 import io.balsa.gateway.RequestDispatcher.Verdict;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.Queue;
 import java.util.Set;
@@ -22,6 +25,9 @@ final class HostRequests {
     /** Limits the work, because the same thread also replicates the log. Further requests wait for the next cycle. */
     private static final int MOST_PER_CYCLE = 4;
 
+    private static final byte[] ORDER = HostCall.init(true).encode();
+    private static final byte[] FOUNDING_QUESTION = HostCall.init(false).encode();
+
     private final Queue<Runnable> finished = new ConcurrentLinkedQueue<>();
     private final Set<GatewayChannel> waiting = new HashSet<>();
     private final ClientAddresses addresses;
@@ -30,6 +36,7 @@ final class HostRequests {
     private final Runnable wakeUp;
     private final int maxBytes;
     private @Nullable HostDesk desk;
+    private FoundingDesk founding = FoundingDesk.NONE;
     private int started;
 
     HostRequests(
@@ -47,6 +54,15 @@ final class HostRequests {
 
     void use(final HostDesk hostDesk) {
         desk = hostDesk;
+    }
+
+    void use(final FoundingDesk foundingDesk) {
+        founding = foundingDesk;
+    }
+
+    /** Returns what a node or host without data waits for, or an empty text. */
+    String foundingReason() {
+        return founding.status().reason();
     }
 
     boolean hasGroups() {
@@ -91,15 +107,27 @@ final class HostRequests {
         final long correlationId = request.correlationId();
         final byte[] call = new byte[offset + length - request.limit()];
         buffer.getBytes(request.limit(), call);
-        final CompletableFuture<HostDesk.Answer> result = desk == null
-                ? CompletableFuture.completedFuture(HostDesk.Answer.of(
-                        ResponseStatus.QUERY_FAILED, "this node is a RaftNode, not a host of many groups"))
-                : desk.answer(channel.connection().caller(), call, maxBytes);
-        final CompletableFuture<Void> unused = result.thenAccept(answer -> {
+        final CompletableFuture<Void> unused = answer(channel, call).thenAccept(answer -> {
             finished.add(() -> send(channel, correlationId, answer));
             wakeUp.run();
         });
         return Verdict.TAKEN;
+    }
+
+    private CompletableFuture<HostDesk.Answer> answer(final GatewayChannel channel, final byte[] call) {
+        // Every caller may found a cluster: it has no data and no users yet.
+        final boolean isOrder = Arrays.equals(call, ORDER);
+        if (isOrder) {
+            founding.order();
+        }
+        if (isOrder || Arrays.equals(call, FOUNDING_QUESTION)) {
+            return CompletableFuture.completedFuture(
+                    HostDesk.Answer.of(ResponseStatus.OK, founding.status().encode()));
+        }
+        return desk == null
+                ? CompletableFuture.completedFuture(HostDesk.Answer.of(
+                        ResponseStatus.QUERY_FAILED, "this node is a RaftNode, not a host of many groups"))
+                : desk.answer(channel.connection().caller(), call, maxBytes);
     }
 
     /** Sends the answers that are ready. Returns their number. */

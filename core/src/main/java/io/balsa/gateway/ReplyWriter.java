@@ -72,7 +72,7 @@ final class ReplyWriter {
         toFlush = new GatewayConnection[connections.capacity()];
     }
 
-    void welcome(final GatewayChannel channel, final boolean hasGroups) {
+    void welcome(final GatewayChannel channel, final boolean hasGroups, final String foundingReason) {
         final GatewayGroup group = channel.group;
         final int leaderId = group == null ? 0 : group.leaderId();
         final int at = claim(channel, ClientFrame.MAX_CONTROL_LENGTH);
@@ -90,6 +90,12 @@ final class ReplyWriter {
                             group == null
                                     ? addresses.otherMembers()
                                     : addresses.otherMembers(group.served().isMember()));
+            // The reason may have the room of the leader's address, and that of absent members.
+            if (!foundingReason.isEmpty()
+                    && welcome.limit() - at + Short.BYTES + foundingReason.getBytes(StandardCharsets.UTF_8).length
+                            <= ClientFrame.MAX_CONTROL_LENGTH) {
+                welcome.foundingReason(foundingReason);
+            }
             if (channel.isRoot()) {
                 channel.connection().noteMemberList(addresses.listVersion());
             }

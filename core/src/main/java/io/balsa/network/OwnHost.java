@@ -5,12 +5,60 @@ import java.io.IOException;
 import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.NetworkInterface;
+import java.net.Proxy;
+import java.net.Socket;
+import java.net.SocketException;
 import java.net.UnknownHostException;
 import java.nio.channels.DatagramChannel;
 
 /** Finds the address that this machine uses to connect to another machine. Also recognizes addresses that no other machine can use. */
 public final class OwnHost {
+    private static final int CONNECT_MS = 500;
+
     private OwnHost() {}
+
+    /** Returns whether a host is known, and has a loopback address. Blocks while a name is resolved. */
+    public static boolean isLoopback(final String host) {
+        final InetAddress address = new InetSocketAddress(host, 0).getAddress();
+        return address != null && address.isLoopbackAddress();
+    }
+
+    /** Returns whether a host is known, and has an address of this machine. Blocks while a name is resolved. */
+    public static boolean isHere(final String host) {
+        final InetAddress address = new InetSocketAddress(host, 0).getAddress();
+        return address != null && !isForeign(address);
+    }
+
+    /**
+     * Returns whether a host is another machine. A name may still lead to the former address of this one, so it counts only if that address
+     * accepts a connection. Blocks for that connection, and while a name is resolved.
+     */
+    public static boolean isElsewhere(final String host, final int port) {
+        final InetSocketAddress target = new InetSocketAddress(host, port);
+        if (target.isUnresolved() || !isForeign(target.getAddress())) {
+            return false;
+        }
+        if (host.equals(target.getAddress().getHostAddress()) || host.contains(":")) {
+            return true;
+        }
+        try (Socket socket = new Socket(Proxy.NO_PROXY)) {
+            socket.connect(target, CONNECT_MS);
+            return true;
+        } catch (final IOException e) {
+            return false;
+        }
+    }
+
+    private static boolean isForeign(final InetAddress address) {
+        try {
+            return !address.isLoopbackAddress()
+                    && !address.isAnyLocalAddress()
+                    && NetworkInterface.getByInetAddress(address) == null;
+        } catch (final SocketException e) {
+            return false;
+        }
+    }
 
     /**
      * Returns the local address that this machine uses to connect to another machine. The result can be used as a host in the settings.

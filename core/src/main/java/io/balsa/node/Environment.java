@@ -10,6 +10,7 @@ import io.balsa.monitoring.HttpPage;
 import io.balsa.network.FrameHandler;
 import io.balsa.network.NetworkCounters;
 import io.balsa.network.NodeIdentity;
+import io.balsa.network.OwnHost;
 import io.balsa.network.Transport;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -45,6 +46,22 @@ public interface Environment extends AutoCloseable {
     /** Returns the memory that the replicas must stay within while they write snapshots. */
     default MemoryGauge memory() {
         return MemoryGauge.ofProcess();
+    }
+
+    /** Returns whether only its own machine can reach a node. */
+    default boolean isLoopback(final NodeConfig config) {
+        return OwnHost.isLoopback(config.self().host())
+                && OwnHost.isLoopback(config.listening().host());
+    }
+
+    /** Returns whether the address of a node belongs to this machine. */
+    default boolean isHere(final Member node) {
+        return OwnHost.isHere(node.host());
+    }
+
+    /** Returns whether the address of a node is shown to belong to another machine. */
+    default boolean isElsewhere(final Member node) {
+        return OwnHost.isElsewhere(node.host(), node.peerPort());
     }
 
     /** Returns 64 random bits, for identities and election timeouts. */

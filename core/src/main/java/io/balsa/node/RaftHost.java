@@ -115,7 +115,8 @@ public final class RaftHost implements ClientConfig.LocalNode, AutoCloseable {
     /**
      * Creates this host's replica of a new group. Each member must get the same call. The call may be repeated at every start. It has no
      * effect if the replica exists, or has moved to another host. If this host has lost the replica with its disk, the call acts like
-     * {@link #join}. To learn that, a host that has just started waits for the other hosts, at most 4.5 seconds.
+     * {@link #join}. To learn that, a host that has just started waits for the other hosts, at most 4.5 seconds. A host that has heard
+     * of no group waits until all {@linkplain NodeConfig#firstMembers first hosts} have answered; see also {@link #initCluster}.
      *
      * @param groupId 0 or higher; never used for another group of this cluster
      * @param memberIds the node ids of the first voters, including this host
@@ -126,6 +127,21 @@ public final class RaftHost implements ClientConfig.LocalNode, AutoCloseable {
      */
     public CompletableFuture<Void> create(final int groupId, final int... memberIds) {
         return additions.add(() -> parts.groups().create(groupId, memberIds));
+    }
+
+    /**
+     * Founds a cluster whose only first host listens beyond loopback, like {@link RaftNode#initCluster}. Until then, {@link #create} waits. The
+     * cluster exists from its first group on; after an earlier restart, repeat the call.
+     *
+     * @return completes when the host may create groups
+     */
+    public CompletableFuture<Void> initCluster() {
+        return host().founding().init();
+    }
+
+    /** @hidden the range store creates its first groups only when {@link #create} would not wait for the beginning of the cluster */
+    public boolean awaitsFounding() {
+        return !host().founding().status().reason().isEmpty();
     }
 
     /**

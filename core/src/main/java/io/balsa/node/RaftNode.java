@@ -276,6 +276,19 @@ public final class RaftNode implements ClientConfig.LocalNode, AutoCloseable {
         return replica().adminRequests().transferLeadership(targetId);
     }
 
+    /**
+     * Founds a cluster whose only first member listens beyond loopback. Such a node cannot tell its first start from a lost disk, so it waits
+     * for this call or for {@code balsa cluster init}. Call it once, when the cluster is installed. At every start, it would found a second
+     * cluster after the loss of a disk. The call changes nothing in a cluster that exists, or that founds itself.
+     *
+     * @return completes on the thread of the duty cycle when the cluster exists. A new one begins 4.5 seconds after the start at the earliest,
+     *     so that the members of an existing one can connect. Fails with an {@link IllegalStateException} if this node has no data and no
+     *     leader, but knows that its cluster exists
+     */
+    public CompletableFuture<Void> initCluster() {
+        return host.founding().init();
+    }
+
     /** Waits until the node has stopped, because it was closed or because of a fatal error. */
     public void awaitStop() throws InterruptedException {
         runner.awaitStop();

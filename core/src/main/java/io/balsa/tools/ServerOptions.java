@@ -1,10 +1,12 @@
 package io.balsa.tools;
 
 import io.balsa.disk.FileDisk;
+import io.balsa.disk.StorageException;
 import io.balsa.log.directory.DataDirectory;
 import io.balsa.node.ListenAddress;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.SettingsFile;
+import io.balsa.node.host.CopyGuard;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Files;
@@ -122,6 +124,11 @@ public final class ServerOptions {
         }
         checkWritable("data.dir", existing);
         checkWritable("archive.dir", node.archiveDirectory());
+        try {
+            CopyGuard.check(new FileDisk(), node);
+        } catch (final StorageException e) {
+            throw new IllegalArgumentException(e.getMessage(), e);
+        }
     }
 
     private static void checkWritable(final String key, final @Nullable Path directory) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.apply.call.RunningCall;
 import io.balsa.apply.call.ServiceCall;
+import io.balsa.client.hosts.FoundingDesk;
 import io.balsa.monitoring.HttpPage;
 import io.balsa.node.host.BlockedCalls;
 import io.balsa.node.host.NodePages;
@@ -81,7 +82,7 @@ class BlockedCallsTest {
     private HttpPage page(final String path) {
         final NodeConfig config = SteppedCluster.config(1).build();
         final NodePages pages = new NodePages(
-                config, new PublishedStatus(config, clock), blocked, () -> unansweredTicks, () -> null, List.of());
+                config, new PublishedStatus(config, clock), blocked, () -> unansweredTicks, () -> null, FoundingDesk.NONE, List.of());
         return Objects.requireNonNull(pages.all().get(path)).get();
     }
 }

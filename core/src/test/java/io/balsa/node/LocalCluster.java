@@ -8,10 +8,12 @@ import io.balsa.rig.Ports;
 import io.balsa.testing.SmallNode;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.SystemNanoClock;
 import org.jspecify.annotations.Nullable;
@@ -75,6 +77,18 @@ final class LocalCluster implements AutoCloseable {
         machines[nodeId - 1] = new NumberLog(NUMBERS);
         nodes[nodeId - 1] =
                 RaftNode.launch(environment(nodeId), config(nodeId), machines[nodeId - 1], FatalErrorPolicy.log());
+    }
+
+    /** Starts a node without threads; see {@link SteppedNode#hearOfEmptyMembers}. */
+    void startBesideEmptyMembers(final int nodeId) {
+        start(nodeId);
+        SteppedNode.hearOfEmptyMembers(node(nodeId));
+    }
+
+    /** Stops a node without threads when it has only answered the others. No node may have run yet. */
+    void stopBeforeFirstElection(final int nodeId) {
+        stop(nodeId);
+        Stream.of(nodes).filter(Objects::nonNull).forEach(SteppedNode::hearOfEmptyMembers);
     }
 
     /** Sets whether running nodes draw 0 for an origin. They then write a log without one, like that of the first release. */

@@ -128,9 +128,13 @@ public final class TestHosts implements AutoCloseable {
 
     /** Returns the copy that one host has. */
     Inventory inventory(final int hostId) {
-        final ClientConfig config = ClientConfig.of(address(hostId).clientAddress());
+        return inventory(hostId, address(hostId).clientAddress());
+    }
+
+    static Inventory inventory(final int hostId, final String clientAddress) {
+        final ClientConfig config = ClientConfig.of(clientAddress);
         try (HostCalls calls = new HostCalls(config)) {
-            final HostStatus status = new HostStatus(hostId, address(hostId).clientAddress(), 0, 0, 0, List.of());
+            final HostStatus status = new HostStatus(hostId, clientAddress, 0, 0, 0, List.of());
             final byte[] call = Inventory.EMPTY.firstCall(0, Integer.MAX_VALUE).encode();
             return Inventory.decode(calls.send(new HostSurvey(List.of(status), List.of()), hostId, call, () -> {}));
         }

@@ -64,8 +64,7 @@ public record GrowthMark(Path nodeFolder) {
             Logs.named("io.balsa.node")
                     .log(
                             System.Logger.Level.WARNING,
-                            "the growth of the cluster cannot be recorded: file=" + file() + ", cause=" + e
-                                    + "; add cluster.exists=1 to the settings of this node");
+                            "the growth of the cluster cannot be recorded: file=" + file() + ", cause=" + e);
         }
     }
 

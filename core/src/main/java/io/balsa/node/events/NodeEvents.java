@@ -422,15 +422,6 @@ public final class NodeEvents {
                 String.valueOf(conflict.getMessage()));
     }
 
-    public static void outgrown(final int nodeId, final int founderCount) {
-        log(
-                System.Logger.Level.WARNING,
-                "the cluster has grown, so {1} of its first members could start a new cluster after a loss of disks;"
-                        + " add cluster.exists=1 to the settings of node {0}, which needs no restart",
-                nodeId,
-                founderCount);
-    }
-
     public static void commitNotWritten(final int nodeId, final Throwable cause) {
         log(
                 System.Logger.Level.WARNING,

@@ -20,6 +20,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.zip.CRC32C;
@@ -90,6 +91,28 @@ final class AddressFile implements Agent {
             NodeEvents.addressesNotRead(config.nodeId(), path, e);
         }
         return valid;
+    }
+
+    /** Returns the addresses in the file of a directory, whatever the settings say. */
+    static List<Member> membersIn(final Disk disk, final Path dataDirectory) {
+        final List<Member> members = new ArrayList<>();
+        final StoredRecord slot = new StoredRecord();
+        final MessageHeaderDecoder header = new MessageHeaderDecoder();
+        try (DiskFile file = disk.openToRead(dataDirectory.resolve(NAME))) {
+            for (long at = 0; at + StoredRecord.LENGTH <= file.size(); at += StoredRecord.LENGTH) {
+                file.read(at, slot.bytes());
+                if (slot.holds(AnnouncedAddressDecoder.TEMPLATE_ID, header)) {
+                    final AnnouncedAddressDecoder stored = new AnnouncedAddressDecoder()
+                            .wrapAndApplyHeader(slot.buffer(), StoredRecord.MESSAGE_OFFSET, header);
+                    Optional.ofNullable(AddressBook.memberOf(
+                                    new Announcement(stored.memberId(), stored.generation(), stored.address())))
+                            .ifPresent(members::add);
+                }
+            }
+        } catch (final IOException e) {
+            // The node does not get these addresses either.
+        }
+        return members;
     }
 
     private @Nullable Announcement decode() {

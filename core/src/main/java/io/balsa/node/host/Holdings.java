@@ -1,11 +1,15 @@
 package io.balsa.node.host;
 
 import io.balsa.client.hosts.Inventory;
+import io.balsa.consensus.FoundingProof;
+import io.balsa.consensus.FoundingProof.Verdict;
 import io.balsa.consensus.membership.Membership;
 import io.balsa.log.shared.SharedLog;
 import io.balsa.node.placement.InventoryExchange;
 import io.balsa.node.placement.InventoryFile;
 import io.balsa.node.placement.PeerCalls;
+import io.balsa.node.replica.Founding;
+import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -36,6 +40,10 @@ final class Holdings {
     private final int nodeId;
     private final Groups groups;
     private final InventoryExchange inventory;
+    private final Founding founding;
+    private final int[] firstHostIds;
+    private final CompletableFuture<Void> whenProven = new CompletableFuture<>();
+    private CompletableFuture<Void> reading = CompletableFuture.completedFuture(null);
 
     Holdings(final Host host, final Groups groups, final PeerCalls calls, final Executor worker) {
         nodeId = host.config().nodeId();
@@ -49,21 +57,64 @@ final class Holdings {
                 calls,
                 host.addresses()::addressedIds,
                 this::review);
+        founding = host.founding();
+        firstHostIds = host.config().firstMembers();
+        final CompletableFuture<Void> unused = inventory.whenInformed().thenRun(this::checkFounding);
     }
 
     InventoryExchange inventory() {
         return inventory;
     }
 
-    /** Completes when this host knows whether it has lost replicas, as far as it can. */
+    /** Completes when this host knows whether it has lost replicas: from a host that knows the groups, or because the cluster is new. */
     CompletableFuture<Void> whenInformed() {
-        return inventory.whenInformed().thenRun(() -> {
+        return inventory.whenInformed().thenCompose(none -> {
             if (inventory.missesCluster()) {
                 throw new IllegalStateException(
                         "the host has no data, and reaches no host that knows the groups: nodeId=" + nodeId
                                 + ", cluster.exists=1; start the other hosts, and try again. For a new cluster, remove the setting");
             }
+            return whenProven;
         });
+    }
+
+    /** For a caller that has asked all running hosts itself. Fails instead of waiting for the beginning of the cluster. */
+    CompletableFuture<Void> whenBegun() {
+        return whenProven.isDone()
+                ? whenProven
+                : inventory
+                        .whenInformed()
+                        .thenComposeAsync(
+                                none -> {
+                                    checkFounding();
+                                    final String reason = founding.status().reason();
+                                    return reason.isEmpty()
+                                            ? whenProven
+                                            : CompletableFuture.failedFuture(new IllegalStateException(reason));
+                                },
+                                groups.loops().get(0));
+    }
+
+    /** Only on the first loop, or before it runs. */
+    private void checkFounding() {
+        if (!inventory.current().isEmpty()) {
+            founding.onFounded();
+            if (!whenProven.isDone() && reading.isDone()) {
+                // The first rows may be only the news of one host, without those of this host's lost replicas.
+                reading = inventory.readAll().thenRun(() -> whenProven.complete(null));
+            }
+        } else if (!whenProven.isDone()) {
+            final List<Integer> silentIds = IntStream.of(firstHostIds)
+                    .filter(id -> !inventory.hasRead(id))
+                    .boxed()
+                    .toList();
+            final Verdict verdict =
+                    FoundingProof.judge(inventory.missesCluster(), !silentIds.isEmpty(), founding.lacksOrder());
+            founding.onVerdict(verdict, silentIds);
+            if (verdict == Verdict.PROVEN) {
+                whenProven.complete(null);
+            }
+        }
     }
 
     /** Completes when this host knows whether a group has ended, as far as it can. A split may just have used an ended id again. */
@@ -81,6 +132,10 @@ final class Holdings {
     void checkAll() {
         IntStream.concat(IntStream.of(groups.groups()), inventory.get().groupsOf(nodeId))
                 .forEach(this::check);
+        if (!inventory.current().isEmpty()) {
+            whenProven.complete(null);
+        }
+        checkFounding();
     }
 
     void review(final int groupId) {
@@ -117,6 +172,8 @@ final class Holdings {
     /** Only on the first loop. */
     void tick(final long nowNs) {
         inventory.tick(nowNs);
+        founding.tick();
+        checkFounding();
         while (!doubts.isEmpty() && Math.abs(nowNs - doubts.element().sinceNs) >= DOUBT_NS) {
             final Doubt doubt = doubts.remove();
             groups.loopOf(doubt.groupId).execute(() -> {

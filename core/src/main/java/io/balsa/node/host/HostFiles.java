@@ -26,6 +26,7 @@ public final class HostFiles {
             final Environment environment, final NodeConfig config, final Runnable onSynced) {
         StrayData.refuseIfNew(environment.disk(), config.dataDirectory());
         DataDirectory.refuseConflict(environment.disk(), config.dataDirectory());
+        CopyGuard.check(environment.disk(), config, environment::isElsewhere);
         final DataDirectory directory = DataDirectory.open(
                 environment.disk(),
                 config.dataDirectory(),
@@ -54,6 +55,7 @@ public final class HostFiles {
     /** Locks the directory of a host with many groups, and creates what is missing. It may have more loops from an earlier start. */
     public static HostDirectory openHost(final Environment environment, final NodeConfig config, final int loopCount) {
         StrayData.refuseIfNew(environment.disk(), config.dataDirectory());
+        CopyGuard.check(environment.disk(), config, environment::isElsewhere);
         final StorageIdentity identity =
                 new StorageIdentity(config.clusterId(), config.nodeId(), environment.nextRandom());
         return HostDirectory.open(

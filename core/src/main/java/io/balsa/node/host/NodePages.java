@@ -1,6 +1,7 @@
 package io.balsa.node.host;
 
 import io.balsa.client.Impairment;
+import io.balsa.client.hosts.FoundingDesk;
 import io.balsa.monitoring.HttpPage;
 import io.balsa.monitoring.Metric;
 import io.balsa.monitoring.MetricsText;
@@ -40,6 +41,7 @@ public final class NodePages {
     private final BlockedCalls blocked;
     private final LongSupplier unansweredTicks;
     private final Supplier<@Nullable Throwable> failure;
+    private final FoundingDesk founding;
     private final List<Metric> metrics;
 
     /** @param failure returns the error that has stopped the node, or null */
@@ -49,12 +51,14 @@ public final class NodePages {
             final BlockedCalls blocked,
             final LongSupplier unansweredTicks,
             final Supplier<@Nullable Throwable> failure,
+            final FoundingDesk founding,
             final List<Metric> metrics) {
         this.config = config;
         this.status = status;
         this.blocked = blocked;
         this.unansweredTicks = unansweredTicks;
         this.failure = failure;
+        this.founding = founding;
         this.metrics = metrics;
     }
 
@@ -110,10 +114,11 @@ public final class NodePages {
             return blockedPage(blocked, blockedNs);
         }
         if (status.get(Figure.LEADER_ID) == 0) {
-            final String advice = config.isOn(NodeSetting.CLUSTER_EXISTS) && status.get(Figure.LAST_INDEX) == 0
-                    ? ", cluster.exists=1; the node has no data, so start the members that have. For a new cluster, remove the setting"
-                    : "";
-            return HttpPage.plain(UNAVAILABLE, "the node knows no leader: term=" + status.get(Figure.TERM) + advice);
+            final String reason = founding.status().reason();
+            return HttpPage.plain(
+                    UNAVAILABLE,
+                    "the node knows no leader: term=" + status.get(Figure.TERM)
+                            + (reason.isEmpty() ? "" : "; " + reason));
         }
         if (isRejoining(status)) {
             return HttpPage.plain(

@@ -1,5 +1,6 @@
 package io.balsa.node.host;
 
+import io.balsa.client.hosts.FoundingDesk;
 import io.balsa.client.hosts.Inventory;
 import io.balsa.monitoring.Logs;
 import io.balsa.node.NodeConfig;
@@ -46,6 +47,7 @@ final class Readiness {
     private final AddressExchange addresses;
     private final Groups groups;
     private final InventoryExchange inventory;
+    private final FoundingDesk founding;
     private final PeerCalls calls;
     private final PlacementMessages wire;
     private final long patienceNs;
@@ -65,6 +67,7 @@ final class Readiness {
         addresses = host.addresses();
         this.groups = groups;
         this.calls = calls;
+        founding = host.founding();
         inventory = groups.holdings().inventory();
         wire = groups.loops().get(0).router().placement();
         patienceNs = PATIENCE_ELECTIONS * PartSettings.electionTimeoutNs(config);
@@ -97,7 +100,7 @@ final class Readiness {
     }
 
     private void warnIfAlone() {
-        if (inventory.get().isEmpty()) {
+        if (inventory.get().isEmpty() && founding.status().reason().isEmpty()) {
             final Contacts now = findContacts();
             if (!now.hasAny && !now.silentIds.isEmpty()) {
                 Logs.named("io.balsa.node").log(System.Logger.Level.WARNING, unknown(now.silentIds));
@@ -159,7 +162,7 @@ final class Readiness {
             }
             answer.forEach((id, place) -> places.merge(id, place, (one, other) -> one == Place.VOTER ? one : other));
         }
-        if (!knowsItsGroups(now)) {
+        if (!knowsItsGroups(now) || !founding.status().reason().isEmpty()) {
             return unknown(now.silentIds);
         }
         final SortedSet<Integer> lackingIds = new TreeSet<>(places.keySet());
@@ -185,6 +188,10 @@ final class Readiness {
             return "the host has no data, and waits for a host that knows the groups: nodeId=" + config.nodeId()
                     + ", cluster.exists=1, awaited hosts=" + hostIds
                     + "; start the hosts that have data. For a new or restored cluster, remove the setting";
+        }
+        final String reason = founding.status().reason();
+        if (!reason.isEmpty()) {
+            return reason;
         }
         return "the host cannot know yet which replicas it should have: nodeId=" + config.nodeId() + ", awaited hosts="
                 + hostIds + "; start these hosts. If they were removed, name running hosts in the setting members";

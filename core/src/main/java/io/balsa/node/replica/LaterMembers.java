@@ -3,7 +3,6 @@ package io.balsa.node.replica;
 import io.balsa.consensus.Raft;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeSetting;
-import io.balsa.node.events.NodeEvents;
 import io.balsa.node.replica.turn.Part;
 import java.util.Arrays;
 import java.util.function.IntPredicate;
@@ -11,8 +10,7 @@ import java.util.function.Supplier;
 
 /**
  * Tells the core about the members that were added after the cluster was created; see {@link Raft#delayFirstElection}. The node knows them
- * because they are in its settings, or because they introduce themselves. If none of them runs, only {@link NodeSetting#CLUSTER_EXISTS}
- * tells a lost disk from the first start.
+ * because they are in its settings, or because they introduce themselves.
  *
  * <p>Threading: the consensus duty cycle.
  */
@@ -29,7 +27,6 @@ public final class LaterMembers implements Part {
     private final Supplier<int[]> nodeIds;
     private final IntPredicate isConnected;
     private int[] seenIds = {};
-    private boolean mayWarn;
 
     /**
      * @param nodeIds returns the ids of this node and its peers, sorted
@@ -45,15 +42,12 @@ public final class LaterMembers implements Part {
         firstIds = config.firstMembers();
         if (config.isOn(NodeSetting.CLUSTER_EXISTS)) {
             raft.onCommittedElsewhere(1);
-        } else {
-            mayWarn = Arrays.binarySearch(firstIds, config.nodeId()) >= 0;
         }
     }
 
     @Override
     public void tick(final long nowNs) {
         if (raft.lastIndex() > 0) {
-            warnIfOutgrown();
             return;
         }
         final int[] before = seenIds;
@@ -69,15 +63,6 @@ public final class LaterMembers implements Part {
         }
         if (areAllConnected) {
             raft.onLaterMembersHeard();
-        }
-    }
-
-    /** Warns once if a majority of the first members has become a minority of the voters. */
-    private void warnIfOutgrown() {
-        final int founderCount = firstIds.length / 2 + 1;
-        if (mayWarn && 2 * founderCount < Long.bitCount(raft.membership().incomingMask())) {
-            mayWarn = false;
-            NodeEvents.outgrown(raft.status().config().nodeId(), founderCount);
         }
     }
 }

@@ -30,8 +30,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The requests of a client to the register. Threading: any thread. */
 public final class RegisterClient {
-    public static final String NO_REGISTER = "no host has the register of a range store; start all first hosts of a"
-            + " new store, without the setting cluster.exists, or a majority of the register's hosts";
+    public static final String NO_REGISTER = "no host has the register of a range store; start a majority of its hosts."
+            + " For a new store, start all first hosts without the setting cluster.exists, and run 'balsa cluster init'";
 
     /** A release waits this long for a commit that takes it along. It must arrive well before a keeper finishes the commit again. */
     private static final long RELEASE_DELAY_NS = TimeUnit.MILLISECONDS.toNanos(100);

@@ -69,6 +69,9 @@ public final class Founding {
             }
             return false;
         }
+        if (host.awaitsFounding()) {
+            return false;
+        }
         Futures.all(IntStream.of(unused)
                         .mapToObj(groupId -> host.create(groupId, founders))
                         .toList())

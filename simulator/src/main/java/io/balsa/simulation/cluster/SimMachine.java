@@ -2,6 +2,7 @@ package io.balsa.simulation.cluster;
 
 import io.balsa.disk.SimDisk;
 import io.balsa.disk.SimDisk.Survival;
+import io.balsa.log.directory.LocationMark;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.SteppedHost;
 import io.balsa.node.SteppedNode;
@@ -17,6 +18,7 @@ import io.balsa.simulation.service.RegisterMachine;
 import io.balsa.simulation.settings.SimSettings;
 import io.balsa.simulation.tcp.SimSockets;
 import io.balsa.statemachine.UnknownVersionException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
@@ -179,6 +181,7 @@ public final class SimMachine implements RegisterMachine.Listener {
             return;
         }
         starts++;
+        allowMove();
         diskTrouble.onStart(disk);
         disk.limitTo(cluster.settings().diskBytes());
         final SimProcess started = new SimProcess(cluster, this);
@@ -192,6 +195,15 @@ public final class SimMachine implements RegisterMachine.Listener {
             if (starts > 1) {
                 cluster.trace().onFault(cluster.scheduler().nowNs(), nodeId, "restart", "start " + starts);
             }
+        }
+    }
+
+    /** Takes the operator's step for a node that starts at another address. */
+    private void allowMove() {
+        final Path mark = LocationMark.pathIn(config.dataDirectory());
+        if (disk.files().contains(mark)
+                && !new String(disk.contentOf(mark), StandardCharsets.UTF_8).contains("self=" + config.self() + "\n")) {
+            disk.lose(mark);
         }
     }
 

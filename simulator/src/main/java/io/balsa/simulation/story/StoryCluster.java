@@ -57,6 +57,7 @@ final class StoryCluster {
 
     private @Nullable TlsConfig firstNodeTls;
     private long entryCount;
+    private boolean isLoopback = true;
 
     StoryCluster(final SimRandom random) {
         this.random = random;
@@ -78,6 +79,11 @@ final class StoryCluster {
             }
 
             @Override
+            public boolean isLoopback(final NodeConfig config) {
+                return isLoopback;
+            }
+
+            @Override
             public Transport openTransport(
                     final NodeConfig config,
                     final NodeIdentity identity,
@@ -89,6 +95,11 @@ final class StoryCluster {
                         : super.openTransport(config, identity, handler, maxMessageLength, counters);
             }
         };
+    }
+
+    /** Puts the nodes that start from now on onto machines of their own. */
+    void leaveLoopback() {
+        isLoopback = false;
     }
 
     /** Lets the nodes use their real transport, the first one with TLS. Returns its network. */

@@ -64,6 +64,7 @@ final class StoryNode {
     private long seenIndex;
     private boolean mayConflict;
     private boolean isUnchecked;
+    private boolean hearsOfEmptyMembers = true;
 
     StoryNode(final int nodeId, final Function<SimDisk, Environment> environments, final OriginChecker checker) {
         this.nodeId = nodeId;
@@ -104,6 +105,11 @@ final class StoryNode {
         config.firstMembers(nodeIds);
     }
 
+    /** Without this call, a bare majority can begin a cluster. Most stories need that, or even two clusters. */
+    void hearOnlyRunningMembers() {
+        hearsOfEmptyMembers = false;
+    }
+
     void neverSync() {
         config.syncPolicy(SyncPolicy.NEVER);
     }
@@ -132,6 +138,9 @@ final class StoryNode {
         seenIndex = 0;
         final StateMachine machine = machines.get();
         node = SteppedNode.launch(environments.apply(disk), config(), machine, (id, reason) -> failure = reason);
+        if (hearsOfEmptyMembers) {
+            SteppedNode.hearOfEmptyMembers(node.node());
+        }
     }
 
     /** Stops the node, and returns a copy of its disk. */

@@ -184,6 +184,16 @@ public final class ClusterProgram {
         return CommandLine.ExitCode.OK;
     }
 
+    @Command(
+            description = "Found a cluster that has one first member, beyond loopback. Run it once, at the installation."
+                    + " Other clusters found themselves, and the command only waits for them.")
+    int init(
+            @Option(names = "--at", paramLabel = "ADDRESSES", description = ClusterMembers.ADDRESSES)
+                    final @Nullable String addresses) {
+        members(addresses).init(START_TIMEOUT);
+        return CommandLine.ExitCode.OK;
+    }
+
     @Command(description = "Show the status of each node, such as its role, term, log indexes, lag and memory use.")
     int status(
             @Option(names = "--at", paramLabel = "ADDRESSES", description = ClusterMembers.ADDRESSES)
@@ -199,13 +209,16 @@ public final class ClusterProgram {
                 : members(addresses).surveyRunning();
         if (survey.isOfHosts()) {
             final HostTables tables = new HostTables(members(addresses).surveyHosts());
-            final List<String> waits = ClusterSurvey.waitsOf(tables.survey());
+            final List<String> unfounded = members(addresses).foundingReasons(tables.survey());
+            final List<String> waits = Stream.concat(unfounded.stream(), ClusterSurvey.waitsOf(tables.survey()).stream())
+                    .toList();
             (isJson
                             ? Stream.of(tables.json(waits))
                             : Stream.concat(tables.status(terminalWidth()).stream(), waits.stream()))
                     .forEach(out::println);
             if (isCheck) {
                 StatusCheck.checkHosts(tables.survey(), null);
+                StatusCheck.requireNone(unfounded);
             }
             return CommandLine.ExitCode.OK;
         }
@@ -301,9 +314,7 @@ public final class ClusterProgram {
                     + " node, write: add I --at HOST:PORT,HOST:PORT");
         }
         if (nodeId != null) {
-            final ClusterMembers members = members(addresses);
-            members.add(nodeId);
-            members.adviseOnGrowth();
+            members(addresses).add(nodeId);
         } else {
             final ClusterLock lock = ClusterLocation.lock(folder());
             try (lock) {

@@ -131,7 +131,6 @@ final class JoinCommand implements Callable<Integer> {
             // Add the node again, because it may have been removed since the last run of this command.
             members.add(self.nodeId());
         }
-        members.adviseOnGrowth();
         return CommandLine.ExitCode.OK;
     }
 

@@ -41,6 +41,7 @@ final class StatusCheck {
                 .orElse(null);
         if (leader == null) {
             problems.add("no leader");
+            problems.addAll(survey.impairments());
         } else {
             problems.addAll(nodes(survey, "does not follow the leader", report -> !follows(report, leader)));
         }
@@ -140,7 +141,7 @@ final class StatusCheck {
                 final int length) {}
     }
 
-    private static void requireNone(final List<String> problems) {
+    static void requireNone(final List<String> problems) {
         if (!problems.isEmpty()) {
             throw new ClusterException("the cluster is not healthy: problems=" + problems.size() + "; "
                     + String.join("; ", problems.subList(0, Math.min(problems.size(), SHOWN_PROBLEMS))));

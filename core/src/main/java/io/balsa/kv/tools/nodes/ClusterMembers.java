@@ -3,6 +3,7 @@ package io.balsa.kv.tools.nodes;
 import io.balsa.client.ClientConfig;
 import io.balsa.client.ClientException;
 import io.balsa.client.ClusterChange;
+import io.balsa.client.ClusterInit;
 import io.balsa.client.HostAdmin;
 import io.balsa.client.HostStatus;
 import io.balsa.client.HostSurvey;
@@ -178,12 +179,21 @@ public final class ClusterMembers {
         return settings;
     }
 
-    /** Names the step that no command can take for the nodes of other machines. */
-    public void adviseOnGrowth() {
-        if (groupId < 0) {
-            System.err.println("check that the first members have cluster.exists=1, unless 'cluster start' runs them;"
-                    + " without it, they could start a new cluster after a loss of disks");
-        }
+    /** Founds a cluster that waits for an order, and waits for one that founds itself. */
+    public void init(final Duration timeout) {
+        final boolean isFounded = new ClusterInit(clientConfig().requestTimeout(timeout).build())
+                .run(reason -> System.err.println("waiting: " + reason));
+        out.println(isFounded ? "the cluster is founded" : "the cluster exists; nothing was changed");
+    }
+
+    /** Returns what hosts without groups wait for. */
+    public List<String> foundingReasons(final HostSurvey survey) {
+        return survey.groups().isEmpty()
+                ? new ClusterInit(clientConfig().build())
+                        .reasonsAt(survey.hosts().values().stream()
+                                .map(HostStatus::address)
+                                .toList())
+                : List.of();
     }
 
     /** Waits until the learner at an address has caught up. Then makes it a voter or a witness, according to its settings. */

@@ -88,7 +88,12 @@ public final class ClusterProcesses extends ClusterFolder {
         cluster.checkReplaceable(size);
         final IntStream nodeIds =
                 cluster.nodes().stream().mapToInt(node -> node.member().nodeId());
-        return cluster.with(cluster.joiningId, members(nodeIds, firstPort), MonitoringPorts.NONE, profile);
+        final List<Member> members = members(nodeIds, firstPort);
+        // The whole cluster is stopped, and gets its ports from this command. Some of them may stay the same.
+        cluster.nodes().stream()
+                .filter(node -> !members.contains(node.member()))
+                .forEach(NodeProcess::allowMove);
+        return cluster.with(cluster.joiningId, members, MonitoringPorts.NONE, profile);
     }
 
     /** @throws IllegalArgumentException when the size is not 1 to {@link #MAX_SIZE} */

@@ -207,6 +207,9 @@ public final class ClusterSurvey {
             if (!probe.impairment().isEmpty()) {
                 impairments.add("node " + report.nodeId() + ": " + probe.impairment());
             }
+            if (!probe.foundingReason().isEmpty()) {
+                impairments.add("node " + report.nodeId() + ": " + probe.foundingReason());
+            }
             final String seconds = probe.waitsNs().entrySet().stream()
                     .filter(wait -> Duration.ofNanos(wait.getValue()).toSeconds() > 0)
                     .map(wait -> wait.getKey() + "="

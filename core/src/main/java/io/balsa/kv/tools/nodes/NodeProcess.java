@@ -6,6 +6,7 @@ import io.balsa.disk.OwnerOnly;
 import io.balsa.kv.KvServer;
 import io.balsa.kv.tools.GrowthMark;
 import io.balsa.kv.tools.NodeProfile;
+import io.balsa.log.directory.LocationMark;
 import io.balsa.node.Member;
 import io.balsa.node.NodeSetting;
 import io.balsa.tools.ClusterException;
@@ -84,6 +85,15 @@ public final class NodeProcess extends DetachedProcess {
     /** @param isNew true if the running nodes do not know this node's address yet, so that it must announce the address */
     void start(final boolean isNew) {
         start(ClassArchive.ownClassPath(), classPath -> arguments(classPath, isNew));
+    }
+
+    /** Lets the data directory start at another address. */
+    void allowMove() {
+        try {
+            Files.deleteIfExists(LocationMark.pathIn(dataDirectory()));
+        } catch (final IOException e) {
+            throw new ClusterException("the node cannot get other ports: folder=" + folder + ", cause=" + e, e);
+        }
     }
 
     /** Writes the settings and JVM flags for the next start. */
