@@ -11,7 +11,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * <p>Ownership: the caller owns the arrays.
  *
  * @param value the value; empty if only keys were requested
- * @param version log index of the last change
+ * @param version identifies the last change; a later change has a higher version
  */
 public record KvEntry(byte[] key, byte[] value, long version) {
     /** Returns the key decoded as UTF-8. */

@@ -20,7 +20,7 @@
  *
  * <p>A write is acknowledged after a majority has stored it and the leader has applied it. The sync policy decides when a write counts as
  * stored. By default, a read is linearizable. A scan is read in pages, so a later page may show writes that an earlier page does not show.
- * The version of a key is the log index of its last change. A client can make any read-modify-write safe by comparing the version.
+ * The version of a key identifies its last change, and never repeats. A client can make any read-modify-write safe by comparing the version.
  *
  * <p>Each transaction that changes something also has a revision: 2 for the first one, 3 for the second, and so on. The store can keep
  * earlier revisions, which clients can read. A <em>record</em> is a key with its value, its revisions and its lease. The <em>history</em>

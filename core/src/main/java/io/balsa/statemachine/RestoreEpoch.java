@@ -39,6 +39,7 @@ public final class RestoreEpoch {
      */
     public static long raised(final long highest, final long timeMs) {
         final long byClock = Math.multiplyExact(timeMs, NUMBERS_PER_MS);
-        return byClock > highest ? byClock : Math.addExact(highest, REACH);
+        final long least = Math.max(highest, LENGTH);
+        return byClock > least ? byClock : Math.addExact(least, REACH);
     }
 }

@@ -18,6 +18,7 @@ import io.balsa.statemachine.CommandRejectedException;
 import io.balsa.statemachine.CommittedCommand;
 import io.balsa.statemachine.NoRoomException;
 import io.balsa.statemachine.ResponseWriter;
+import io.balsa.statemachine.RestoreEpoch;
 import io.balsa.statemachine.StateMachine;
 import io.balsa.testing.CapturedLog;
 import io.balsa.testing.Slow;
@@ -101,7 +102,7 @@ class GroupRestoreTest extends SplittingHosts {
             admin().remove(0, 1);
             backups().restore(file, 0, 1, 2, 3);
             assertThat(CountingMachine.countOf(send(0, Kind.ADD, 5))).isEqualTo(105);
-            assertThat(hosts.leader(0).status().lastIndex() / 1_000_000_000_000L)
+            assertThat(hosts.leader(0).status().lastIndex() / RestoreEpoch.LENGTH)
                     .isEqualTo(round);
         }
 

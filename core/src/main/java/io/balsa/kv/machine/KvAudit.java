@@ -8,6 +8,7 @@ import io.balsa.kv.store.BPlusTree;
 import io.balsa.snapshot.SnapshotSource;
 import io.balsa.statemachine.CommittedCommand;
 import io.balsa.statemachine.ResponseWriter;
+import io.balsa.statemachine.RestoreEpoch;
 import io.balsa.statemachine.StateGuard;
 import io.balsa.statemachine.TimedStateMachine;
 import io.balsa.statemachine.Timers;
@@ -53,7 +54,7 @@ public final class KvAudit implements TimedStateMachine {
     private final UnsafeBuffer key;
     private final Consumer<Change> changes;
     private long version = MISSING;
-    private long firstVersion = MISSING;
+    private long firstIndex = MISSING;
 
     /** Creates an empty store. */
     public KvAudit(final byte[] key, final Consumer<Change> changes) {
@@ -65,9 +66,9 @@ public final class KvAudit implements TimedStateMachine {
         this.changes = changes;
     }
 
-    /** Returns the log index of the key's last change in the loaded snapshot. Returns a negative number if the snapshot lacks the key. */
+    /** Returns the log index of the key's last change in the loaded snapshot. Returns a negative number if the snapshot lacks the key, or a restore has brought it. */
     public long indexInSnapshot() {
-        return firstVersion;
+        return firstIndex;
     }
 
     @Override
@@ -102,7 +103,9 @@ public final class KvAudit implements TimedStateMachine {
     public void loadSnapshot(final SnapshotSource source) {
         store.loadSnapshot(source);
         hasChanged();
-        firstVersion = version;
+        final long offset = store.parts().store.versionOf(0);
+        final boolean isOfThisLog = offset == 0 || RestoreEpoch.of(version - offset) > 0;
+        firstIndex = version != MISSING && isOfThisLog ? version - offset : MISSING;
     }
 
     /** Returns the token of a valid request; empty if the request has no token. */

@@ -69,7 +69,7 @@ public final class KvRenumbering implements Renumbering {
     @Override
     public void run(final long index, final long timeMs) {
         final RevisionStore store = stores.get();
-        final long first = RestoreEpoch.raised(Math.max(store.revision(), store.versionOf(index)), timeMs);
+        final long first = RestoreEpoch.raised(store.revision(), timeMs);
         store.system().put(EPOCH, 0, EPOCH.capacity(), EPOCH, 0, 0, RestoreEpoch.of(index));
         store.system().put(OFFSET, 0, OFFSET.capacity(), OFFSET, 0, 0, first - index);
         reload(store);

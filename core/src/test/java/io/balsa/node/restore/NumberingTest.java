@@ -38,5 +38,6 @@ class NumberingTest {
         final long first = RestoreEpoch.raised(5, NOW_MS);
 
         assertThat(RestoreEpoch.raised(first, 1)).isEqualTo(first + 1_000_000_000_000L);
+        assertThat(RestoreEpoch.raised(5, 1)).isGreaterThan(LENGTH);
     }
 }

@@ -73,7 +73,7 @@ class ArchiveCommandTest {
                 .isEqualTo("first");
         assertThat(restored(" --at-index " + firstIndex)).isEqualTo("first");
         assertThat(restored(" --bump-revision 1000 --at-index " + firstIndex)).isEqualTo("first");
-        assertThat(output.toString(UTF_8)).contains("index=" + (firstIndex + 1000));
+        assertThat(output.toString(UTF_8)).contains("index=" + firstIndex + ";");
         assertThat(restored("")).isEqualTo("second");
         assertThat(errors.toString()).contains("the last write in this state is from 2");
         assertThat(folder).isDirectoryNotContaining("glob:**.restoring*");

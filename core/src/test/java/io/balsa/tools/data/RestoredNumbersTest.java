@@ -125,12 +125,15 @@ class RestoredNumbersTest {
             }
         }
 
-        assertThat(run("restore " + folder.resolve("backup") + " --cluster-id 9 --nodes 1 --to " + folder + "/next"))
-                .isZero();
+        for (int id = 9; id <= 10; id++) {
+            final Path next = folder.resolve("next" + id);
+            assertThat(run("restore " + folder.resolve("backup") + " --nodes 1 --cluster-id " + id + " --to " + next))
+                    .isZero();
 
-        try (InProcessNodes nodes = new InProcessNodes(folder.resolve("next"), 9, 1);
-                KvClient client = nodes.connect()) {
-            Numbers.takenFrom(client).assertAbove(given);
+            try (InProcessNodes nodes = new InProcessNodes(next, id, 1);
+                    KvClient client = nodes.connect()) {
+                given = Numbers.takenFrom(client).assertAbove(given);
+            }
         }
     }
 

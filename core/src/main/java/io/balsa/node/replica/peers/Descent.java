@@ -34,9 +34,11 @@ public record Descent(int parentId, long index) {
 
     /** Returns whether a split of this parent, at an index up to {@code lastIndex}, has made the number of an origin. */
     public static boolean isChild(final long number, final int parentId, final long lastIndex) {
+        // Of the trillions of indexes that a restore has skipped, one could match a random origin.
+        final long skippedIndex = Math.max(1, lastIndex / Origin.RESTORE_STEP * Origin.RESTORE_STEP);
         for (int lostBit = 0; lostBit <= 1; lostBit++) {
             final long index = unmix(number ^ lostBit) ^ mix(SEED ^ parentId);
-            if (index > 1 && index <= lastIndex) {
+            if (index > skippedIndex && index <= lastIndex) {
                 return true;
             }
         }

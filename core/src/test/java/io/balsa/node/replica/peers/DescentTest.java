@@ -26,6 +26,16 @@ class DescentTest {
     }
 
     @Test
+    void shouldFindNoSplitAmongTheIndexesThatARestoreHasSkipped() {
+        final long start = 10 * Origin.RESTORE_STEP;
+
+        assertThat(Descent.isChild(new Descent(1, start + 5).origin().number(), 1, start + 9))
+                .isTrue();
+        assertThat(Descent.isChild(new Descent(1, start - 5).origin().number(), 1, start + 9))
+                .isFalse();
+    }
+
+    @Test
     void shouldFindNoSplitInARandomOrigin() {
         assertThat(Descent.of(Origin.NONE)).isNull();
         assertThat(random.longs(1000)).allMatch(number -> Descent.of(new Origin(number, 5, 1)) == null);
