@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.OpenOption;
 import java.nio.file.Path;
@@ -18,7 +19,7 @@ import java.util.Set;
  * including the secrets of its users.
  *
  * <p>The mode is set by the call that creates the file, so no other user can open the file in between. Existing files and directories keep
- * their mode, except in {@link #closeIfOpen}. A file system without POSIX modes applies its own defaults.
+ * their mode, except in {@link #enclose} and {@link #closeIfOpen}. A file system without POSIX modes applies its own defaults.
  *
  * <p>Threading: any thread.
  */
@@ -28,6 +29,35 @@ public final class OwnerOnly {
     /** Creates a directory and its missing parents with mode 0700. Does nothing if the directory exists. */
     public static void createDirectories(final Path directory) throws IOException {
         Files.createDirectories(directory, mode(directory, "rwx------"));
+    }
+
+    /**
+     * Creates a directory, or closes an existing one to the group and to others. It then protects files whose modes Balsa cannot choose, such
+     * as those of RocksDB.
+     *
+     * @throws IOException if every user may still enter the directory, because it belongs to another user
+     */
+    public static Path enclose(final Path directory) throws IOException {
+        createDirectories(directory);
+        if (!hasModes(directory)) {
+            return directory;
+        }
+        final Set<PosixFilePermission> found = Files.getPosixFilePermissions(directory);
+        final Set<PosixFilePermission> ofOwner = PosixFilePermissions.fromString("rwx------");
+        try {
+            if (!ofOwner.containsAll(found)) {
+                Files.setPosixFilePermissions(directory, ofOwner);
+            }
+        } catch (final FileSystemException e) {
+            // A mounted volume often belongs to root, and admits this user through its group.
+            if (found.contains(PosixFilePermission.OTHERS_EXECUTE)) {
+                throw new IOException(
+                        "every user could read the data in this folder, and its mode cannot be changed: folder=" + directory
+                                + "; run chmod o-rwx as its owner, or name a folder that belongs to this user",
+                        e);
+            }
+        }
+        return directory;
     }
 
     /** Creates an empty file with mode 0600. Does nothing if the file exists. */

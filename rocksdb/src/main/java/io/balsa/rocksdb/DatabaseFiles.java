@@ -1,5 +1,6 @@
 package io.balsa.rocksdb;
 
+import io.balsa.disk.OwnerOnly;
 import io.balsa.disk.StorageException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -65,7 +66,7 @@ final class DatabaseFiles {
 
     /** Creates a checkpoint from the files of a running database. */
     static void link(final Path folder, final RocksDB.LiveFiles live, final Path checkpoint) throws IOException {
-        Files.createDirectories(checkpoint);
+        OwnerOnly.enclose(checkpoint);
         for (final String file : live.files) {
             final String name = file.substring(file.lastIndexOf('/') + 1);
             if (isTable(name)) {

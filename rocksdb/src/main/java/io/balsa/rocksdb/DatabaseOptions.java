@@ -2,9 +2,13 @@ package io.balsa.rocksdb;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import io.balsa.disk.OwnerOnly;
+import java.io.IOException;
+import java.lang.reflect.Field;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.agrona.CloseHelper;
 import org.rocksdb.BlockBasedTableConfig;
 import org.rocksdb.BloomFilter;
@@ -13,6 +17,7 @@ import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.ColumnFamilyOptions;
 import org.rocksdb.CompressionType;
 import org.rocksdb.DBOptions;
+import org.rocksdb.DbPath;
 import org.rocksdb.IndexType;
 import org.rocksdb.LRUCache;
 import org.rocksdb.Options;
@@ -91,7 +96,10 @@ final class DatabaseOptions implements AutoCloseable {
     }
 
     /** Opens the database, and adds the column families of the service and of the node to the list. */
-    RocksDB open(final Path folder, final List<ColumnFamilyHandle> families) throws RocksDBException {
+    RocksDB open(final Path folder, final List<ColumnFamilyHandle> families) throws IOException, RocksDBException {
+        for (final DbPath other : Stream.concat(options.dbPaths().stream(), options.cfPaths().stream()).toList()) {
+            OwnerOnly.enclose(folderOf(other));
+        }
         return RocksDB.open(
                 ofDatabase,
                 folder.toString(),
@@ -99,6 +107,17 @@ final class DatabaseOptions implements AutoCloseable {
                         new ColumnFamilyDescriptor(RocksDB.DEFAULT_COLUMN_FAMILY, ofService),
                         new ColumnFamilyDescriptor("balsa".getBytes(US_ASCII), ofNode)),
                 families);
+    }
+
+    /** RocksDB has no accessor for it. */
+    private static Path folderOf(final DbPath other) throws IOException {
+        try {
+            final Field path = DbPath.class.getDeclaredField("path");
+            path.setAccessible(true);
+            return (Path) path.get(other);
+        } catch (final ReflectiveOperationException e) {
+            throw new IOException("this release of RocksDB hides the folders of dbPaths and cfPaths; remove these options", e);
+        }
     }
 
     static void checkMemory(final long memoryBytes) {

@@ -1,5 +1,6 @@
 package io.balsa.rocksdb;
 
+import io.balsa.disk.OwnerOnly;
 import io.balsa.monitoring.Logs;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -73,7 +74,7 @@ final class Engine {
     Engine(final Path folder, final long memoryBytes, final boolean isShared, final Consumer<Options> changes)
             throws IOException {
         DatabaseFiles.loadLibrary();
-        this.folder = folder;
+        this.folder = OwnerOnly.enclose(folder);
         this.memoryBytes = memoryBytes;
         options = new DatabaseOptions(memoryBytes, DiskReserve.bytesOf(folder.toFile()), isShared, changes);
         final List<ColumnFamilyHandle> families = new ArrayList<>();
@@ -82,6 +83,9 @@ final class Engine {
         } catch (final RocksDBException e) {
             options.close();
             throw new IOException(describe(e), e);
+        } catch (final IOException e) {
+            options.close();
+            throw e;
         }
         ofService = families.get(0);
         ofNode = families.get(1);

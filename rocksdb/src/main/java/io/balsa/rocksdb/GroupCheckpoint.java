@@ -1,5 +1,6 @@
 package io.balsa.rocksdb;
 
+import io.balsa.disk.OwnerOnly;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -41,7 +42,7 @@ final class GroupCheckpoint implements AutoCloseable {
             final Path folder,
             final List<Map.Entry<byte[], byte[]>> extraKeys)
             throws IOException {
-        this.folder = Files.createDirectories(folder);
+        this.folder = OwnerOnly.enclose(folder);
         this.keys = keys;
         extraKeys.forEach(entry -> extras.put(entry.getKey(), entry.getValue()));
         // A sync of the Raft log must not wait behind the whole table.

@@ -1,5 +1,6 @@
 package io.balsa.rocksdb;
 
+import io.balsa.disk.OwnerOnly;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.nio.ByteBuffer;
@@ -78,7 +79,8 @@ public final class SharedDatabase implements AutoCloseable {
     /**
      * Opens or creates a database.
      *
-     * @param folder preferably on the file system of the host's data directory, so that snapshots are linked instead of copied
+     * @param folder preferably on the file system of the host's data directory, so that snapshots are linked instead of copied. It is closed
+     *     to other users
      * @param memoryBytes native memory for the cache and the write buffers of all groups, at least 1 MiB
      */
     public static SharedDatabase open(final Path folder, final long memoryBytes) throws IOException {
@@ -89,7 +91,7 @@ public final class SharedDatabase implements AutoCloseable {
     public static SharedDatabase open(final Path folder, final long memoryBytes, final Consumer<Options> changes)
             throws IOException {
         DatabaseOptions.checkMemory(memoryBytes);
-        final Path real = Files.createDirectories(folder).toRealPath();
+        final Path real = OwnerOnly.enclose(folder).toRealPath();
         StartRoom.release(real);
         return new SharedDatabase(new Engine(real, memoryBytes, true, changes), real.toFile()::getUsableSpace);
     }
