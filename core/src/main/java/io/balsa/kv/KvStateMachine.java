@@ -11,14 +11,16 @@ import io.balsa.kv.machine.KvParts;
 import io.balsa.kv.machine.KvRenumbering;
 import io.balsa.kv.machine.StoreRoom;
 import io.balsa.kv.protocol.KvItemLayout;
+import io.balsa.kv.protocol.KvLogins;
 import io.balsa.kv.protocol.KvRequest;
 import io.balsa.kv.protocol.KvRequestLayout;
 import io.balsa.kv.store.RevisionStore;
 import io.balsa.kv.store.StoreHash;
 import io.balsa.kv.store.StoreLoader;
 import io.balsa.kv.store.StoreSnapshot;
-import io.balsa.monitoring.Logs;
 import io.balsa.snapshot.SnapshotSource;
+import io.balsa.statemachine.ApplyException;
+import io.balsa.statemachine.CommandRejectedException;
 import io.balsa.statemachine.CommittedCommand;
 import io.balsa.statemachine.ResponseWriter;
 import io.balsa.statemachine.StateGuard;
@@ -47,7 +49,8 @@ import org.jspecify.annotations.Nullable;
  * least {@link io.balsa.kv.protocol.KvResponseLayout#MIN_CAPACITY} bytes. Errors: when the host has no memory left, an {@link OutOfMemoryError} stops the node.
  */
 public final class KvStateMachine implements TimedStateMachine {
-    private static final System.Logger LOG = Logs.named("io.balsa.kv");
+    private static final String UNGUARDED = "the store cannot have users, because the state machine that wraps it hides"
+            + " its guard; add to that class: @Override public StateGuard stateGuard() { return store.stateGuard(); }";
 
     private final KvRequest request;
     private final StoreRoom room;
@@ -55,7 +58,6 @@ public final class KvStateMachine implements TimedStateMachine {
     private final KvRenumbering renumbering = new KvRenumbering(() -> parts().store, this::publish);
     private @Nullable Timers timers;
     private KvParts parts;
-    private boolean hasWarnedOfSecrets;
     private volatile LongConsumer revisionListener = revision -> {};
     private volatile boolean hasGuard;
     private volatile long watchLagBytes;
@@ -161,6 +163,7 @@ public final class KvStateMachine implements TimedStateMachine {
         } else {
             parts.operations.execute(command, response);
         }
+        checkGuard();
     }
 
     /**
@@ -247,6 +250,12 @@ public final class KvStateMachine implements TimedStateMachine {
             KvKeys.answer(response, status);
             return;
         }
+        // Each change of the users and each login begins with such a query, so none of them reaches the log.
+        if (!hasGuard
+                && (request.operation() == KvRequestLayout.RIGHTS || request.operation() == KvRequestLayout.SALT)
+                && !KvLogins.isOfThisProcess(query, offset)) {
+            throw new CommandRejectedException(UNGUARDED);
+        }
         parts.operations.answer(response);
     }
 
@@ -262,7 +271,7 @@ public final class KvStateMachine implements TimedStateMachine {
         parts.access.checkAdministrator(user, credentials, timers == null ? 0 : timers.timeMs());
     }
 
-    /** @hidden */
+    /** {@inheritDoc} A state machine that wraps this store must return this guard, or the store cannot have users. */
     @Override
     public StateGuard stateGuard() {
         hasGuard = true;
@@ -351,18 +360,17 @@ public final class KvStateMachine implements TimedStateMachine {
         if (!hasGuard) {
             // No node tidies this store.
             room.giveBack(parts.store);
-            warnOfSecrets();
         }
         publish();
     }
 
-    private void warnOfSecrets() {
-        if (!hasWarnedOfSecrets && parts.access.callers().isEnabled()) {
-            hasWarnedOfSecrets = true;
-            LOG.log(
-                    System.Logger.Level.WARNING,
-                    "the log and the backups get the tokens and login keys of users, because another state machine"
-                            + " wraps the store; let that class forward stateGuard() to the KvStateMachine");
+    /**
+     * Stops the node, because it would write tokens to the log, and give backups to every client. The store cannot reject the entry that enables
+     * users: other replicas and the backup tools would apply it.
+     */
+    private void checkGuard() {
+        if (!hasGuard && parts.access.callers().isEnabled()) {
+            throw new ApplyException("users are enabled, but " + UNGUARDED, new IllegalStateException("no guard"));
         }
     }
 
@@ -426,6 +434,7 @@ public final class KvStateMachine implements TimedStateMachine {
         parts = newParts();
         StoreLoader.load(source, parts.store, KvRequestLayout.MAX_KEY_LENGTH, KvRequestLayout.MAX_VALUE_LENGTH);
         parts.access.reload(isConcealing);
+        checkGuard();
         parts.alarms.reload();
         KvRenumbering.reload(parts.store);
         publish();

@@ -172,9 +172,10 @@ public interface StateMachine extends AutoCloseable {
     }
 
     /**
-     * Returns what the node must know about the rights in this state, or null. The node calls this before {@link #commandVersion}.
+     * Returns what the node must know about the users in this state, or null. The node calls this before {@link #commandVersion}.
      *
-     * @hidden only the key-value store uses it
+     * <p>Only the key-value store has a guard. A state machine that wraps the store, and passes its commands on unchanged, returns the store's
+     * guard. Otherwise the store cannot have users.
      */
     default @Nullable StateGuard stateGuard() {
         return null;

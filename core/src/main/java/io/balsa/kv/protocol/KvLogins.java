@@ -7,6 +7,7 @@ import io.balsa.kv.KvRights;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.security.SecureRandom;
+import java.util.Arrays;
 import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
 import org.agrona.DirectBuffer;
@@ -131,6 +132,15 @@ public final class KvLogins {
      */
     public static byte[] asThisProcess(final byte[] query) {
         return asUser(OF_THIS_PROCESS, query);
+    }
+
+    /** Returns whether a valid request comes from {@link #asThisProcess}. */
+    public static boolean isOfThisProcess(final DirectBuffer request, final int offset) {
+        final byte[] token = new byte[TOKEN_LENGTH];
+        if (KvRequestLayout.operation(request, offset) == KvRequestLayout.AS_USER) {
+            request.getBytes(offset + KvRequestLayout.HEADER_LENGTH, token);
+        }
+        return Arrays.equals(token, OF_THIS_PROCESS);
     }
 
     public static byte[] request(final int operation, final byte[] value) {
