@@ -182,7 +182,7 @@ public final class NodeConfig {
         return dataDirectory;
     }
 
-    /** Returns the users who may change the groups of a {@link RaftHost} over the network; see {@link Builder#adminUsers}. */
+    /** Returns the users who may administer this node or host; see {@link Builder#adminUsers}. */
     public List<String> adminUsers() {
         return adminUsers;
     }
@@ -419,7 +419,8 @@ public final class NodeConfig {
         }
 
         /**
-         * Sets the users who may create, move and remove the groups of a {@link RaftHost} with {@link io.balsa.client.HostAdmin}. Default: none.
+         * Sets the users who may administer: change the members or the leader, make backups, discard the history of the key-value store, and change
+         * the groups of a {@link RaftHost}. With {@code tls.mode=REQUIRED}, only they, the members and the root of the store may. Default: none.
          *
          * @param names common names of client certificates, separated by commas; {@code *} for every client that can connect
          */
