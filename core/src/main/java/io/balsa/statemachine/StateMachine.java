@@ -182,6 +182,16 @@ public interface StateMachine extends AutoCloseable {
     }
 
     /**
+     * Returns whether a command is only for administrators. The leader rejects it for other clients. The bytes may be invalid. Repeating such a
+     * command must do no harm, because a leader with other settings may have accepted an earlier copy.
+     *
+     * @hidden only the range store uses it
+     */
+    default boolean needsAdministrator(final DirectBuffer command, final int offset, final int length) {
+        return false;
+    }
+
+    /**
      * Returns why a backup of this group may not fit those of other groups, or an empty text. With a text, the node refuses to hand out its
      * snapshots, and a recovery warns.
      *

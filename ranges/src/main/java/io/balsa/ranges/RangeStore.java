@@ -10,6 +10,7 @@ import io.balsa.ranges.backup.RestoreMark;
 import io.balsa.ranges.backup.StoreIdentity;
 import io.balsa.ranges.client.ConnectedGroups;
 import io.balsa.ranges.client.Futures;
+import io.balsa.ranges.client.RegisterClient;
 import io.balsa.ranges.client.StoreClient;
 import io.balsa.ranges.protocol.Key;
 import java.io.IOException;
@@ -152,9 +153,10 @@ public final class RangeStore implements AutoCloseable {
      *
      * @param folder a new or empty folder. After a failure, it has some files, which no restore accepts
      * @param progress gets a line of text about once a second, on the calling thread
-     * @throws ClientException if a range does not answer
+     * @throws ClientException if a range does not answer, or if the hosts require TLS and this client is no administrator
      */
     public RangeBackup backup(final Path folder, final Consumer<String> progress) throws IOException {
+        client.await(new RegisterClient(groups)::checkAdministrator);
         try (Snapshot moment = snapshot()) {
             return BackupWriter.write(
                     identityOf(client),

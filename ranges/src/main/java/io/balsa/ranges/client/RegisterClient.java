@@ -224,6 +224,11 @@ public final class RegisterClient {
         return ask(() -> command(Out.of(RegisterOperation.HORIZON)), In::number, (horizon, in) -> horizon);
     }
 
+    /** Fails unless this client is an administrator. The leader decides, by a command that changes nothing but its time. */
+    public CompletableFuture<?> checkAdministrator() {
+        return horizon();
+    }
+
     /** Pins the current version, or renews a pin. Returns nothing if there are too many pins, or if that one has ended. */
     CompletableFuture<Optional<Id>> pin(final @Nullable Id renewed) {
         final long nonce = renewed == null ? groups.random() : renewed.nonce();

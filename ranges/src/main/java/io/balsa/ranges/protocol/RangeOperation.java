@@ -1,5 +1,8 @@
 package io.balsa.ranges.protocol;
 
+import java.util.EnumSet;
+import java.util.Set;
+
 /**
  * Begins each request to a range. The position of a constant is its code. An arrow leads to what follows {@link Status#OK} in the answer.
  * Brackets enclose the fields of {@linkplain Format format 2}.
@@ -56,6 +59,12 @@ public enum RangeOperation {
     RESTORE;
 
     private static final RangeOperation[] ALL = values();
+    private static final Set<RangeOperation> OF_CLIENTS = EnumSet.of(PREPARE, PREPARE_MORE, FINISH, DROP_CLAIM);
+
+    /** Returns whether a command that begins with this byte is only for keepers and operators. Transactions and snapshots need none of them. */
+    public static boolean needsAdministrator(final byte code) {
+        return code < 0 || code >= ALL.length || !OF_CLIENTS.contains(ALL[code]);
+    }
 
     public static RangeOperation read(final In in) {
         return in.code(ALL);

@@ -1,5 +1,8 @@
 package io.balsa.ranges.protocol;
 
+import java.util.EnumSet;
+import java.util.Set;
+
 /**
  * Begins each request to the register. The position of a constant is its code. An arrow leads to the answer. In {@linkplain Format format 2},
  * the id of the store follows each answer, and then the fields in brackets.
@@ -65,6 +68,12 @@ public enum RegisterOperation {
     RESTORE;
 
     private static final RegisterOperation[] ALL = values();
+    private static final Set<RegisterOperation> OF_CLIENTS = EnumSet.of(COMMIT, RELEASE, SETTLE, PIN, UNPIN);
+
+    /** Returns whether a command that begins with this byte is only for keepers and operators. Transactions and snapshots need none of them. */
+    public static boolean needsAdministrator(final byte code) {
+        return code < 0 || code >= ALL.length || !OF_CLIENTS.contains(ALL[code]);
+    }
 
     public static RegisterOperation read(final In in) {
         return in.code(ALL);

@@ -53,6 +53,11 @@ public final class Register implements TimedStateMachine {
     }
 
     @Override
+    public boolean needsAdministrator(final DirectBuffer command, final int offset, final int length) {
+        return length > 0 && RegisterOperation.needsAdministrator(command.getByte(offset));
+    }
+
+    @Override
     public String whyNoBackup() {
         return Format.NO_GROUP_BACKUP;
     }

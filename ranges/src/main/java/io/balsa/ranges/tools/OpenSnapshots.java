@@ -28,6 +28,7 @@ final class OpenSnapshots implements AutoCloseable {
     }
 
     void end(final String name) {
+        client.await(register::checkAdministrator);
         final Pin pin = list().stream()
                 .filter(open -> open.id().toString().equalsIgnoreCase(name.strip()))
                 .findFirst()
