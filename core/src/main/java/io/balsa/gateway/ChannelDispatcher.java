@@ -242,12 +242,17 @@ final class ChannelDispatcher {
                             + reason);
             return;
         }
+        final String foundingReason = host.foundingReason();
+        if (version > 0 && host.hasGroups() && !foundingReason.isEmpty()) {
+            // This host may have had the group.
+            writer.refused(channel, RefusalReason.UNAVAILABLE, foundingReason);
+            return;
+        }
         writer.refused(
                 channel,
                 RefusalReason.UNKNOWN_GROUP,
                 "the host has no replica of the group: groupId=" + groupId + ", nodeId=" + config.nodeId()
-                        + (version == 0 ? "; this host runs many groups, so the client must name one" : "")
-                        + (host.foundingReason().isEmpty() ? "" : "; " + host.foundingReason()),
+                        + (version == 0 ? "; this host runs many groups, so the client must name one" : ""),
                 version == 0 ? "" : host.whereabouts(groupId));
     }
 

@@ -91,9 +91,8 @@
  *       this record, too.
  *   <li>{@code PeerIndexes} stores the highest committed index that each other member has reported. {@code PeerReports} sends this index back to
  *       the member on each new connection, before any vote request.
- *   <li>{@code LaterMembers} gives the other members time to connect before a node without data starts an election. This matters if
- *       members were added after the cluster was created. Nodes with emptied disks can then be a majority of the initial members, and could
- *       start a new log.
+ *   <li>{@code NodeFounding} lets a node without data start a new log only when all first members are empty, too. {@code LaterMembers}
+ *       gives the members that were added later the time to connect before that.
  * </ul>
  *
  * <h2>Two logs of one cluster</h2>

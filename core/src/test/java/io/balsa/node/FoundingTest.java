@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.balsa.client.BalsaClient;
 import io.balsa.client.ClientConfig;
 import io.balsa.client.ClusterInit;
+import io.balsa.client.GroupClient;
 import io.balsa.client.HostAdmin;
 import io.balsa.client.Impairment;
 import io.balsa.client.hosts.FoundingDesk.Stage;
@@ -145,7 +146,10 @@ class FoundingTest {
 
         Spin.poll(() -> !events.linesWith(INIT).isEmpty());
         assertThat(run(1, "status --check", 1)).contains(INIT);
-        assertThat(run(1, "get city --group 7", 1)).contains(INIT);
+        try (GroupClient client = GroupClient.open(impatient(1))) {
+            assertThatThrownBy(() -> client.group(7).command(CountingMachine.ADD))
+                    .hasMessageContaining(INIT);
+        }
         assertThatThrownBy(() -> HostAdmin.of(impatient(1)).create(8, 1, 1)).hasMessageContaining(INIT);
         assertThat(created).isNotDone();
 

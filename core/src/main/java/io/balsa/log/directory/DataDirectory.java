@@ -35,6 +35,7 @@ import org.jspecify.annotations.Nullable;
  *   peers            the last known log index of each other member, and the commit mark, see {@link PeerIndexFile}
  *   conflict         exists only after a leader has contradicted committed entries, see {@link ConflictMark}
  *   addresses        the addresses that the members announced; written by the package node; may be missing
+ *   location         where the directory was last started, see {@link LocationMark}; may be missing
  *   origin           the random number that identifies the cluster's log, see {@link LogOrigin}
  *   log/marker       which segments belong to the log, and up to which index they are durable
  *   log/*.log        segments 0000000001.log, 0000000002.log, ..., see {@link SegmentedLog}

@@ -12,6 +12,7 @@ import org.agrona.CloseHelper;
  *
  * <pre>
  *   LOCK, addresses   as in format 1
+ *   location          as in format 1
  *   node.id           the owner, and the number of loops
  *   inventory         the replicas that should exist on all hosts
  *   placement         the pause of placement, and the drained hosts
