@@ -71,6 +71,16 @@ interface ApiCall<A> {
      */
     void end(Status status);
 
+    /** Ends the call, and notifies its handler as if the client had cancelled it. Any thread may call this at any time. */
+    default void interrupt(final Status status) {
+        end(status);
+    }
+
+    /** Returns whether either side has ended the call. Any thread may call this at any time. */
+    default boolean hasEnded() {
+        return isCancelled();
+    }
+
     /** Returns whether the client has ended the call. */
     boolean isCancelled();
 

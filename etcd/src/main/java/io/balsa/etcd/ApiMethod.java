@@ -9,6 +9,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -102,6 +103,51 @@ record ApiMethod<Q extends Record, A extends Record>(
                     return handler.apply(call);
                 },
                 counts);
+    }
+
+    /** Lets each unary call wait for a condition, and fail with it. The handler may then run on any thread. */
+    ApiMethod<Q, A> after(final Supplier<CompletionStage<?>> condition) {
+        return kind != CallKind.UNARY
+                ? this
+                : new ApiMethod<>(
+                        name,
+                        kind,
+                        paths,
+                        requestClass,
+                        answerClass,
+                        call -> new WaitingListener<>(call, handler.apply(call), condition),
+                        counts);
+    }
+
+    private record WaitingListener<Q>(
+            ApiCall<?> call, ApiCall.Listener<Q> listener, Supplier<CompletionStage<?>> condition)
+            implements ApiCall.Listener<Q> {
+        @Override
+        public void onRequest(final Q request) {
+            listener.onRequest(request);
+        }
+
+        @Override
+        public void onLastRequest() {
+            condition.get().whenComplete((_, failure) -> {
+                if (failure == null) {
+                    start();
+                } else {
+                    call.end(EtcdError.statusOf(failure));
+                }
+            });
+        }
+
+        private synchronized void start() {
+            if (!call.hasEnded()) {
+                listener.onLastRequest();
+            }
+        }
+
+        @Override
+        public synchronized void onCancel() {
+            listener.onCancel();
+        }
     }
 
     /**

@@ -78,10 +78,12 @@ final class ElectionService {
         // Keep only the name. A reference to the request would keep the candidate's proposed value in memory during the
         // wait.
         final byte[] name = request.name();
+        final Locks locks = locks(call);
         return ApiMethod.cancelling(
-                locks(call).acquire(name, request.lease(), request.value()),
+                locks.acquire(name, request.lease(), request.value()),
                 own -> new CampaignResponse(
-                        headers.at(store.revision()), new LeaderKey(name, own.key(), own.token(), own.leaseId())));
+                        headers.at(Math.max(store.revision(), locks.enteredRevision())),
+                        new LeaderKey(name, own.key(), own.token(), own.leaseId())));
     }
 
     private CompletableFuture<ProclaimResponse> proclaim(final Locks locks, final ProclaimRequest request) {

@@ -122,22 +122,26 @@ public final class EtcdGateway implements KvGateway {
             scans = new StoreScans(new HistoryHolds(stateMachine));
             source = new ClientWatches(node, stateMachine, access);
             final LeaderAbsence absence = new LeaderAbsence(node);
-            final WatchService watches = new WatchService(absence, access, stateMachine, source, headers, settings);
+            final RebuiltState rebuilt = new RebuiltState(node.status(), store);
+            final WatchService watches = new WatchService(rebuilt, access, stateMachine, source, headers, settings);
             methods.addAll(new KvService(access, headers, settings.maxTxnOperations()).methods());
             methods.addAll(watches.methods());
-            methods.addAll(new LeaseService(access, headers).methods());
+            methods.addAll(new LeaseService(access, headers, node.status()).methods());
             methods.addAll(new LockService(access, stateMachine, source, headers).methods());
             methods.addAll(new ElectionService(stateMachine, source, access, headers).methods());
             final ServerTls tls = settings.tls();
             final boolean hasCertificates = tls != null && tls.checksClients();
+            // These services read the node's state directly.
+            final int firstLocal = methods.size();
             methods.addAll(
                     new AuthService(access, () -> stateMachine, headers, logins, changes, hasCertificates).methods());
             methods.addAll(cluster.methods());
             final MaintenanceService maintenance =
                     new MaintenanceService(node, access, stateMachine, headers, cluster, scans, changes);
             methods.addAll(maintenance.methods());
+            methods.subList(firstLocal, methods.size()).replaceAll(method -> method.after(rebuilt::await));
             methods.addAll(HealthService.methods());
-            methods.replaceAll(method -> method.checking(absence::check));
+            methods.replaceAll(absence::guard);
             if (tls != null && tls.needsLoginGate()) {
                 methods.replaceAll(method -> LoginGate.guarding(method, stateMachine));
             }

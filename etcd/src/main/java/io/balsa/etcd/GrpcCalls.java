@@ -151,7 +151,7 @@ final class GrpcCalls {
         }
 
         @Override
-        void interrupt(final Status status) {
+        public void interrupt(final Status status) {
             stream.interrupt(status);
         }
 

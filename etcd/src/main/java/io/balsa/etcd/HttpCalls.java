@@ -503,7 +503,7 @@ final class HttpCalls extends SimpleChannelInboundHandler<FullHttpRequest> {
         }
 
         @Override
-        void interrupt(final Status status) {
+        public void interrupt(final Status status) {
             isInterrupted = true;
             ifRunning(
                     () -> {

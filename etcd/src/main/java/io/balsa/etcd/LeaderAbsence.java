@@ -1,11 +1,14 @@
 package io.balsa.etcd;
 
+import io.balsa.etcd.call.CallKind;
 import io.balsa.node.RaftNode;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Detects that this node has been without a leader for longer than the time that an election takes. The calls that need a leader then fail,
- * so that their clients try another node.
+ * Detects that this node has been without a leader for longer than the time that an election takes. New calls and open streams that need a
+ * leader then fail, so that their clients try another node.
  *
  * <p>Threading: {@link #tick} is called by one thread, and all other methods by any thread.
  */
@@ -13,6 +16,7 @@ final class LeaderAbsence {
     private static final int TIMEOUT_S = 3;
 
     private final RaftNode node;
+    private final Set<ApiCall<?>> streams = ConcurrentHashMap.newKeySet();
     private int seconds;
     private long ledTerm;
     private final AtomicLong leaderChanges = new AtomicLong();
@@ -31,6 +35,10 @@ final class LeaderAbsence {
             ledTerm = term;
             leaderChanges.incrementAndGet();
         }
+        streams.removeIf(ApiCall::hasEnded);
+        if (isLeaderLost()) {
+            streams.forEach(stream -> stream.interrupt(EtcdError.NO_LEADER.status()));
+        }
     }
 
     /** Returns the number of terms in which a tick has found a leader. */
@@ -38,14 +46,19 @@ final class LeaderAbsence {
         return leaderChanges.get();
     }
 
-    boolean isLeaderLost() {
+    private boolean isLeaderLost() {
         return isTimeOver && node.status().leaderId() == 0;
     }
 
-    /** Rejects a new call that needs a leader, if the leader is lost. */
-    void check(final ApiCall<?> call) {
-        if (isLeaderLost() && call.needsLeader()) {
-            throw EtcdError.NO_LEADER.exception();
-        }
+    /** Returns a method whose calls fail without a leader, if their clients ask for that. */
+    ApiMethod<?, ?> guard(final ApiMethod<?, ?> method) {
+        return method.checking(call -> {
+            if (isLeaderLost() && call.needsLeader()) {
+                throw EtcdError.NO_LEADER.exception();
+            }
+            if (method.kind() != CallKind.UNARY && call.needsLeader()) {
+                streams.add(call);
+            }
+        });
     }
 }

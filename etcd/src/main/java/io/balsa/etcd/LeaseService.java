@@ -21,6 +21,7 @@ import io.balsa.kv.KvLease;
 import io.balsa.kv.KvStatus;
 import io.balsa.kv.protocol.KvLeaseLayout;
 import io.balsa.kv.protocol.KvResponses;
+import io.balsa.node.NodeStatus;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -40,8 +41,10 @@ final class LeaseService {
 
     private final StoreAccess store;
     private final Headers headers;
+    private final NodeStatus node;
 
-    LeaseService(final StoreAccess store, final Headers headers) {
+    LeaseService(final StoreAccess store, final Headers headers, final NodeStatus node) {
+        this.node = node;
         this.store = store;
         this.headers = headers;
     }
@@ -67,7 +70,7 @@ final class LeaseService {
                         PATH + "keepalive",
                         LeaseKeepAliveRequest.class,
                         LeaseKeepAliveResponse.class,
-                        call -> new Renewals(call, store.as(call.token()), headers::at)),
+                        call -> new Renewals(call, store.as(call.token()), headers::at, () -> node.leaderId() != 0)),
                 ApiMethod.unary(
                                 NAME + "LeaseTimeToLive",
                                 PATH + "timetolive",

@@ -43,9 +43,10 @@ final class LockService {
 
     private CompletableFuture<LockResponse> lock(final ApiCall<?> call, final LockRequest request) {
         call.expectLongWait();
+        final Locks locks = new Locks(access, source, call.token());
         return ApiMethod.cancelling(
-                new Locks(access, source, call.token()).acquire(request.name(), request.lease(), new byte[0]),
-                own -> new LockResponse(headers.at(store.revision()), own.key()));
+                locks.acquire(request.name(), request.lease(), new byte[0]),
+                own -> new LockResponse(headers.at(Math.max(store.revision(), locks.enteredRevision())), own.key()));
     }
 
     private CompletableFuture<UnlockResponse> unlock(final StoreAccess user, final UnlockRequest request) {

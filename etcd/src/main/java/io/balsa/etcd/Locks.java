@@ -44,6 +44,7 @@ final class Locks {
     private final StoreAccess store;
     private final ClientWatches source;
     private final @Nullable String login;
+    private volatile long enteredRevision;
 
     /** @param login token of the client, or null */
     Locks(final StoreAccess access, final ClientWatches source, final @Nullable String login) {
@@ -80,6 +81,11 @@ final class Locks {
         return acquired;
     }
 
+    /** Returns the revision at which {@link #acquire} has written the client's key. This node may not have applied it yet. */
+    long enteredRevision() {
+        return enteredRevision;
+    }
+
     private CompletableFuture<Long> lease(final long leaseId) {
         return leaseId != 0
                 ? CompletableFuture.completedFuture(leaseId)
@@ -106,6 +112,7 @@ final class Locks {
             final KvTxnResult result = KvTxnResult.decode(response);
             final KvTxnResult before = (KvTxnResult) result.results().get(0);
             final long written = result.revision();
+            enteredRevision = written;
             if (before.isThen()) {
                 return awaitTurn(name, new ClientKey(key, leaseId, written), written, acquired);
             }

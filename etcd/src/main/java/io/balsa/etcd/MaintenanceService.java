@@ -107,7 +107,7 @@ final class MaintenanceService {
                         PATH + "snapshot",
                         SnapshotRequest.class,
                         SnapshotResponse.class,
-                        SnapshotStream.handler(node, store, state, scans, executor)),
+                        call -> new SnapshotStream(call, store, state, node, scans, executor)),
                 ApiMethod.unary(
                         NAME + "MoveLeader",
                         PATH + "transfer-leadership",

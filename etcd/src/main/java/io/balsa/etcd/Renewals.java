@@ -11,7 +11,9 @@ import java.util.Arrays;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongFunction;
 import org.agrona.collections.LongArrayList;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +23,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Clients send all due renewals at once. So a stream has only one command in flight, and the next command renews the leases that have
  * arrived meanwhile.
+ *
+ * <p>This node may be cut off while the others work. So a renewal that takes too long ends the stream, early enough for the client to renew
+ * its lease through another node.
  *
  * <p>Threading: any thread.
  */
@@ -36,9 +41,23 @@ final class Renewals implements ApiCall.Listener<LeaseKeepAliveRequest> {
 
     private static final Executor LATER = CompletableFuture.delayedExecutor(50, TimeUnit.MILLISECONDS, Runnable::run);
 
+    static final long UNKNOWN_TTL = Long.MAX_VALUE;
+    /** The wait for a leader if the stream has renewed no lease yet. An election is shorter. */
+    private static final long FIRST_PATIENCE_MS = 1000;
+
+    private static final long CHECK_MS = 100;
+    private static final Executor AT_NEXT_CHECK =
+            CompletableFuture.delayedExecutor(CHECK_MS, TimeUnit.MILLISECONDS, Runnable::run);
+
+    /** Not etcd's error "no leader": its Go client would give up some leases, instead of renewing them elsewhere. */
+    static final Status OVERDUE = Status.UNAVAILABLE.withDescription(
+            "balsa: the leader has not answered this node in time; renew the lease through another node");
+
     private final ApiCall<LeaseKeepAliveResponse> call;
     private final StoreAccess access;
     private final LongFunction<ResponseHeader> headers;
+    private final BooleanSupplier knowsLeader;
+    private volatile long shortestTtlMs = UNKNOWN_TTL;
     private LongArrayList ids = new LongArrayList();
 
     /** Number of ids at the start of the list that are answered. */
@@ -55,7 +74,9 @@ final class Renewals implements ApiCall.Listener<LeaseKeepAliveRequest> {
     Renewals(
             final ApiCall<LeaseKeepAliveResponse> call,
             final StoreAccess access,
-            final LongFunction<ResponseHeader> headers) {
+            final LongFunction<ResponseHeader> headers,
+            final BooleanSupplier knowsLeader) {
+        this.knowsLeader = knowsLeader;
         this.call = call;
         this.access = access;
         this.headers = headers;
@@ -80,13 +101,14 @@ final class Renewals implements ApiCall.Listener<LeaseKeepAliveRequest> {
     }
 
     private void advance() {
-        if (isBusy || call.isCancelled()) {
+        if (isBusy || call.hasEnded()) {
             return;
         }
         final int count = Math.min(batchLimit, ids.size() - answered);
         if (count > 0 && (ids.size() - answered <= FEW_LEASES || call.isReady(0))) {
             isBusy = true;
             final CompletionStage<byte[]> response = access.command(KvLeaseLayout.renew(waiting(count)));
+            endIfOverdue(response.toCompletableFuture(), 0);
             response.thenAccept(this::answer)
                     .exceptionallyCompose(failure -> prepareRetry(count, failure))
                     .thenRun(this::resume)
@@ -94,6 +116,28 @@ final class Renewals implements ApiCall.Listener<LeaseKeepAliveRequest> {
         } else if (count == 0 && isClientDone) {
             call.end(Status.OK);
         }
+    }
+
+    private void endIfOverdue(final Future<?> response, final long waitedMs) {
+        if (response.isDone()) {
+            return;
+        }
+        if (waitedMs >= patienceMs(shortestTtlMs, knowsLeader.getAsBoolean())) {
+            call.interrupt(OVERDUE);
+        } else {
+            AT_NEXT_CHECK.execute(() -> endIfOverdue(response, waitedMs + CHECK_MS));
+        }
+    }
+
+    /**
+     * Returns for how long a renewal may wait. Clients renew after a third of the time to live, so the result leaves time for another
+     * attempt. A node that knows a leader waits longer, but it may still be unable to reach the leader's client port.
+     */
+    static long patienceMs(final long ttlMs, final boolean knowsLeader) {
+        if (knowsLeader) {
+            return ttlMs / 3;
+        }
+        return ttlMs == UNKNOWN_TTL ? FIRST_PATIENCE_MS : ttlMs / 6;
     }
 
     private long[] waiting(final int count) {
@@ -105,6 +149,9 @@ final class Renewals implements ApiCall.Listener<LeaseKeepAliveRequest> {
     private synchronized void answer(final byte[] response) {
         final ResponseHeader header = headers.apply(KvResponses.revision(response));
         for (final long ttlMs : KvLeaseLayout.renewed(response)) {
+            if (ttlMs > 0 && ttlMs < shortestTtlMs) {
+                shortestTtlMs = ttlMs;
+            }
             call.send(new LeaseKeepAliveResponse(
                     header, ids.getLong(answered++), TimeUnit.MILLISECONDS.toSeconds(ttlMs)));
         }

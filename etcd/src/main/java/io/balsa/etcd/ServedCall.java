@@ -58,6 +58,7 @@ abstract class ServedCall<A extends Record> implements ApiCall<A> {
             return handler.apply(this);
         } catch (final RuntimeException e) {
             counted(EtcdError.statusOf(e));
+            release();
             throw e;
         }
     }
@@ -84,8 +85,13 @@ abstract class ServedCall<A extends Record> implements ApiCall<A> {
     /** Ends a unary call with a long answer, and releases the spool afterwards. */
     abstract void finish(Spool message);
 
-    /** Ends the call, and notifies its handler as if the client had cancelled it. */
-    abstract void interrupt(Status status);
+    @Override
+    public abstract void interrupt(Status status);
+
+    @Override
+    public final boolean hasEnded() {
+        return hasEnded || isCancelled();
+    }
 
     final boolean isUnary() {
         return method.kind() == CallKind.UNARY;

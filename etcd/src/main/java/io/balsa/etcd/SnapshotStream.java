@@ -6,9 +6,11 @@ import io.balsa.etcd.MaintenanceMessages.SnapshotRequest;
 import io.balsa.etcd.MaintenanceMessages.SnapshotResponse;
 import io.balsa.etcd.bolt.ScratchFile;
 import io.balsa.etcd.call.Status;
+import io.balsa.kv.KvState;
 import io.balsa.kv.KvStateMachine;
 import io.balsa.kv.machine.KvCallers;
-import io.balsa.monitoring.Logs;
+import io.balsa.kv.protocol.KvLogins;
+import io.balsa.kv.protocol.KvResponses;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeSetting;
 import io.balsa.node.NodeStatus;
@@ -20,7 +22,6 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
 import org.agrona.CloseHelper;
 import org.jspecify.annotations.Nullable;
 
@@ -31,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: any thread.
  */
 final class SnapshotStream implements ApiCall.Listener<SnapshotRequest> {
-    private static final System.Logger LOGGER = Logs.named(EtcdGateway.class.getName());
+    private static final long UNCONFIRMED = Long.MAX_VALUE;
     private static final long MAJORITY_TIMEOUT_MS = 3000;
     private static final int BLOB_LENGTH = 32 * 1024;
     /** An export leaves room on the disk for this many segments of the log. */
@@ -41,49 +42,30 @@ final class SnapshotStream implements ApiCall.Listener<SnapshotRequest> {
     private final StoreAccess user;
     private final KvStateMachine state;
     private final RaftNode node;
-
-    /** The end of the log when the gateway started. */
-    private final long startIndex;
-
+    private final StoreAccess store;
     private final StoreScans scans;
     private final BlockingCalls executor;
     private final MessageDigest hash = DatabaseExport.newHash();
     private final CompletableFuture<Status> end = new CompletableFuture<>();
     private boolean isRequested;
-    private volatile boolean isNewest;
     private @Nullable ScratchFile file;
     private long offset;
 
-    /**
-     * @param user access to the store, with the rights of the client
-     * @param executor runs short blocking tasks
-     */
-    private SnapshotStream(
+    /** @param executor runs short blocking tasks */
+    SnapshotStream(
             final ApiCall<SnapshotResponse> call,
-            final StoreAccess user,
+            final StoreAccess store,
             final KvStateMachine state,
             final RaftNode node,
-            final long startIndex,
             final StoreScans scans,
             final BlockingCalls executor) {
         this.call = call;
-        this.user = user;
+        this.store = store;
+        user = store.as(call.token());
         this.state = state;
         this.node = node;
-        this.startIndex = startIndex;
         this.scans = scans;
         this.executor = executor;
-    }
-
-    /** Returns the handler of the method. Called when the gateway starts. */
-    static Function<ApiCall<SnapshotResponse>, ApiCall.Listener<SnapshotRequest>> handler(
-            final RaftNode node,
-            final StoreAccess store,
-            final KvStateMachine state,
-            final StoreScans scans,
-            final BlockingCalls executor) {
-        final long startIndex = node.status().lastIndex();
-        return call -> new SnapshotStream(call, store.as(call.token()), state, node, startIndex, scans, executor);
     }
 
     @Override
@@ -91,37 +73,28 @@ final class SnapshotStream implements ApiCall.Listener<SnapshotRequest> {
         isRequested = true;
         final CompletionStage<Status> ended = end;
         ended.exceptionally(EtcdError::statusOf).thenAccept(this::finish);
-        // Prefer the newest state. Without a majority, this node's state is the best that is left.
-        final CompletableFuture<Boolean> isNewest = user.catchUp()
-                .handle((done, failure) -> failure == null)
-                .completeOnTimeout(false, MAJORITY_TIMEOUT_MS, TimeUnit.MILLISECONDS);
-        scans.start(isNewest.thenCompose(this::check), end, this::export);
+        final CompletableFuture<Long> newest = store.query(KvLogins.asThisProcess(KvState.toQuery()), ReadMode.LINEARIZABLE)
+                .thenApply(KvResponses::revision)
+                .exceptionally(_ -> UNCONFIRMED)
+                .completeOnTimeout(UNCONFIRMED, MAJORITY_TIMEOUT_MS, TimeUnit.MILLISECONDS);
+        scans.start(newest.thenCompose(this::check), end, this::export);
     }
 
-    private CompletableFuture<?> check(final boolean isNewest) {
+    /** @param newestRevision the revision that a majority has confirmed. The leader may have answered for a node that is cut off */
+    private CompletableFuture<?> check(final long newestRevision) {
         final NodeStatus status = node.status();
-        // A node that has applied nothing is new, or has lost its data.
-        if (!isNewest && status.appliedIndex() < Math.max(1, Math.min(startIndex, status.lastIndex()))) {
+        if (status.leaderId() == 0 || state.revision() < newestRevision) {
             throw Status.FAILED_PRECONDITION
-                    .withDescription(
-                            "balsa: this node has not applied its log since its start, so a snapshot would lack writes: appliedIndex="
-                                    + status.appliedIndex() + ", lastIndex=" + status.lastIndex()
-                                    + "; wait for a leader, ask another node, or use "
-                                    + PathText.command("backup recover"))
+                    .withDescription("balsa: no majority confirms the state of this node, so a snapshot could lack writes:"
+                            + " leaderId=" + status.leaderId() + ", revision=" + state.revision()
+                            + "; wait for a leader, ask another node, or use " + PathText.command("backup recover"))
                     .asRuntimeException();
         }
-        this.isNewest = isNewest;
         // Only a user with the role root can read all rights.
         return executor.submit(() -> AuthService.users(user, ReadMode.LOCAL).read());
     }
 
     private void export() throws IOException {
-        if (!isNewest) {
-            LOGGER.log(
-                    System.Logger.Level.WARNING,
-                    "a snapshot for etcd may lack the newest writes, because no majority has answered: revision="
-                            + state.revision());
-        }
         final NodeConfig config = node.config();
         final List<Path> folders = List.of(Path.of(System.getProperty("java.io.tmpdir")), config.dataDirectory());
         final long spareBytes = (long) SPARE_SEGMENTS * config.get(NodeSetting.SEGMENT_BYTES);

@@ -14,7 +14,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * <p>Threading: {@link #tick} is called by one thread, and all other methods by any thread.
  */
 final class WatchService {
-    private final LeaderAbsence absence;
+    private final RebuiltState rebuilt;
     private final StoreAccess access;
     private final KvStateMachine store;
     private final ClientWatches source;
@@ -24,13 +24,13 @@ final class WatchService {
     private long seconds;
 
     WatchService(
-            final LeaderAbsence absence,
+            final RebuiltState rebuilt,
             final StoreAccess access,
             final KvStateMachine store,
             final ClientWatches source,
             final Headers headers,
             final EtcdSettings settings) {
-        this.absence = absence;
+        this.rebuilt = rebuilt;
         this.access = access;
         this.store = store;
         this.source = source;
@@ -58,21 +58,16 @@ final class WatchService {
                 settings.maxRequestBytes(),
                 streams::remove);
         streams.add(stream);
+        stream.startAfter(rebuilt.await());
         return stream;
     }
 
-    /**
-     * Called once a second. Sends progress notices, and answers waiting progress requests. If there is no leader, ends the streams that
-     * need one.
-     */
+    /** Called once a second. Sends progress notices, and answers waiting progress requests. */
     void tick() {
         seconds++;
         streams.forEach(WatchStream::answerProgress);
         if (seconds % settings.progressIntervalS() == 0) {
             streams.forEach(WatchStream::notifyProgress);
-        }
-        if (absence.isLeaderLost()) {
-            streams.forEach(WatchStream::onLeaderLost);
         }
     }
 }

@@ -66,6 +66,15 @@ final class WatchStream implements ApiCall.Listener<WatchRequest> {
         this.onEnd = onEnd;
     }
 
+    /** Lets all requests wait for a condition. If it fails, the stream ends. */
+    synchronized void startAfter(final CompletionStage<?> condition) {
+        last = condition.whenComplete((_, failure) -> {
+            if (failure != null) {
+                end(EtcdError.statusOf(failure));
+            }
+        });
+    }
+
     @Override
     public synchronized void onRequest(final WatchRequest request) {
         final WatchCreateRequest created = request.createRequest();
@@ -282,13 +291,6 @@ final class WatchStream implements ApiCall.Listener<WatchRequest> {
                 trySendProgress(id, List.of(watch));
             }
         });
-    }
-
-    /** Called when the node has no leader. Ends the stream if the client's call needs a leader. */
-    void onLeaderLost() {
-        if (call.needsLeader()) {
-            end(EtcdError.NO_LEADER.status());
-        }
     }
 
     @Override

@@ -35,8 +35,8 @@ final class RenewalsTest implements StoreAccess {
     private static NodeStoreAccess store;
 
     private final RecordedCall<LeaseKeepAliveResponse> call = new RecordedCall<>();
-    private final Renewals renewals = new Renewals(call, this, Headers::nested);
-    private final CompletableFuture<Void> gate = new CompletableFuture<>();
+    private final Renewals renewals = new Renewals(call, this, Headers::nested, () -> true);
+    private volatile CompletableFuture<Void> gate = new CompletableFuture<>();
     private final AtomicInteger commands = new AtomicInteger();
     private int refusals;
 
@@ -95,6 +95,27 @@ final class RenewalsTest implements StoreAccess {
 
         assertThat(call.result.get()).isEqualTo(Status.OK);
         assertThat(answeredIds()).containsExactly(7, 7);
+    }
+
+    @Test
+    void shouldEndTheStreamWhenARenewalOfAShortLeaseGetsNoAnswer() throws Exception {
+        Spin.join(store.command(KvLeaseLayout.grant(COUNT + 1, 900)));
+        gate.complete(null);
+        renewals.onRequest(new LeaseKeepAliveRequest(COUNT + 1));
+        Spin.until(() -> !call.answers.isEmpty());
+        gate = new CompletableFuture<>();
+
+        renewals.onRequest(new LeaseKeepAliveRequest(COUNT + 1));
+
+        assertThat(call.result.get()).isEqualTo(Renewals.OVERDUE);
+    }
+
+    @Test
+    void shouldLeaveTimeForARenewalThroughAnotherNode() {
+        assertThat(Renewals.patienceMs(6_000, false)).isEqualTo(1_000);
+        assertThat(Renewals.patienceMs(6_000, true)).isEqualTo(2_000);
+        assertThat(Renewals.patienceMs(Renewals.UNKNOWN_TTL, false)).isEqualTo(1_000);
+        assertThat(Renewals.patienceMs(Renewals.UNKNOWN_TTL, true)).isGreaterThan(Integer.MAX_VALUE);
     }
 
     @Override

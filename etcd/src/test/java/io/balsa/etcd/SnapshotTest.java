@@ -26,7 +26,6 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
@@ -76,16 +75,15 @@ final class SnapshotTest {
 
     @Thorough
     @Test
-    void shouldExportWithoutAMajorityUnlessTheLogIsNotApplied() {
+    void shouldNotExportWithoutAMajority() {
         final List<GatewayNode> nodes = GatewayNode.cluster(folder, 2);
         try (GatewayNode node = nodes.get(0);
                 ApiClient client = new ApiClient(node.port())) {
             client.kv().txn(puts(0));
-            final List<SnapshotResponse> expected = new ArrayList<>();
-            client.snapshot().forEachRemaining(expected::add);
+            assertThat(client.snapshot()).toIterable().isNotEmpty();
             nodes.get(1).close();
 
-            assertThat(client.snapshot()).toIterable().containsExactlyElementsOf(expected);
+            assertThatThrownBy(() -> client.snapshot().next()).hasMessageContaining("could lack writes");
         }
         try (GatewayNode node = nodes.get(0).restart(new Properties());
                 ApiClient client = new ApiClient(node.port())) {

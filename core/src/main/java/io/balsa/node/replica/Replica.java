@@ -13,6 +13,7 @@ import io.balsa.node.replica.peers.Features;
 import io.balsa.node.replica.peers.PeerReports;
 import io.balsa.node.replica.requests.ClientRequests;
 import io.balsa.node.replica.requests.CommandGate;
+import io.balsa.node.replica.requests.Rebuild;
 import io.balsa.node.replica.turn.Agenda;
 import io.balsa.node.replica.turn.Schedule;
 import io.balsa.node.replica.turn.Topic;
@@ -84,6 +85,7 @@ public final class Replica {
         features = built.features;
         reports = built.reports;
         counters = built.counters;
+        agenda.add(Topic.REBUILD, new Rebuild(raft.status(), state.agent(), built.seat.status()));
     }
 
     // ---- Inputs
