@@ -110,6 +110,12 @@
       <artifactId>protobuf-java</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- One table tests the ports of all servers. -->
+    <dependency>
+      <groupId>io.balsa</groupId>
+      <artifactId>balsa-ranges</artifactId>
+      <scope>test</scope>
+    </dependency>
     <dependency>
       <groupId>io.balsa</groupId>
       <artifactId>balsa-rig</artifactId>

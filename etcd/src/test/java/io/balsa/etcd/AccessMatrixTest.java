@@ -63,7 +63,7 @@ final class AccessMatrixTest {
     void shouldHaveARowForEachMethod() {
         try (GatewayNode node = GatewayNode.start(folder);
                 AccessProbe probe = new AccessProbe(node, PATIENT)) {
-            assertThat(AccessTable.ETCD.stream().map(row -> method(node, row).name()))
+            assertThat(AccessTable.ETCD.stream().map(row -> AccessTable.method(node.methods(), row.name()).name()))
                     .hasSameElementsAs(
                             node.methods().stream().map(ApiMethod::name).toList());
 
@@ -210,7 +210,7 @@ final class AccessMatrixTest {
     private static List<Request> requests(final GatewayNode node, final AccessProbe probe) {
         final List<Request> all = new ArrayList<>();
         for (final AccessTable.EtcdRow row : AccessTable.ETCD) {
-            final ApiMethod<?, ?> method = method(node, row);
+            final ApiMethod<?, ?> method = AccessTable.method(node.methods(), row.name());
             all.add(new Request("gRPC " + row, row.level(), token -> probe.grpc(method, row.json(), token)));
             for (final String path : method.paths()) {
                 all.add(new Request("JSON " + row, row.level(), token -> probe.json(path, row.json(), token)));
@@ -227,18 +227,11 @@ final class AccessMatrixTest {
                 all.add(new Request(name, row.level(), token -> probe.store(row.request(), null, token)));
             }
         }
-        all.add(new Request("read snapshot", Level.ROOT, probe::readSnapshot));
+        all.add(new Request("read snapshot", Level.ROOT, token -> probe.readSnapshot(node.node().status().snapshotIndex(), token)));
         all.add(new Request("take snapshot", Level.ROOT, probe::takeSnapshot));
         for (final ClusterOperation operation : EnumSet.complementOf(EnumSet.of(ClusterOperation.NULL_VAL))) {
             all.add(new Request(operation.name(), Level.ROOT, token -> probe.change(operation, token)));
         }
         return all;
-    }
-
-    private static ApiMethod<?, ?> method(final GatewayNode node, final AccessTable.EtcdRow row) {
-        return node.methods().stream()
-                .filter(method -> method.name().matches(".*[./]" + row.name()))
-                .findFirst()
-                .orElseThrow();
     }
 }

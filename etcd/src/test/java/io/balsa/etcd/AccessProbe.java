@@ -23,6 +23,7 @@ import io.grpc.StatusRuntimeException;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.ClientCalls;
 import io.grpc.stub.MetadataUtils;
+import io.netty.handler.ssl.JdkSslContext;
 import java.io.BufferedReader;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -37,24 +38,32 @@ import java.time.Duration;
 import java.util.HexFormat;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import javax.net.SocketFactory;
+import javax.net.ssl.SSLException;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /** Sends requests to the three ports of one node, and returns the first answer or the error as text. Threading: any thread. */
 final class AccessProbe implements AutoCloseable {
-    private final GatewayNode node;
     private final Duration timeout;
     private final String address;
+    private final int etcdPort;
+    private final SocketFactory sockets;
     private final ManagedChannel channel;
     private final BalsaClient client;
 
     AccessProbe(final GatewayNode node, final Duration timeout) {
-        this.node = node;
+        this(node.node().config().self().clientAddress(), node.port(), null, timeout);
+    }
+
+    /** @param tls for etcd's port; null for plain connections */
+    AccessProbe(final String address, final int etcdPort, final @Nullable JdkSslContext tls, final Duration timeout) {
         this.timeout = timeout;
-        address = node.node().config().self().clientAddress();
-        channel = NettyChannelBuilder.forAddress("127.0.0.1", node.port())
-                .usePlaintext()
-                .build();
+        this.address = address;
+        this.etcdPort = etcdPort;
+        sockets = tls == null ? SocketFactory.getDefault() : tls.context().getSocketFactory();
+        final NettyChannelBuilder builder = NettyChannelBuilder.forAddress("127.0.0.1", etcdPort);
+        channel = (tls == null ? builder.usePlaintext() : builder.sslContext(tls)).build();
         client = BalsaClient.open(config().readFrom(address).build());
     }
 
@@ -95,12 +104,12 @@ final class AccessProbe implements AutoCloseable {
             // A removed node closes the connection without sending a byte.
             call.lines().mark(1);
             if (call.lines().read() < 0) {
-                return "UNAVAILABLE";
+                return "UNAVAILABLE: io exception";
             }
             call.lines().reset();
             return call.next();
-        } catch (final SocketException e) {
-            return "UNAVAILABLE";
+        } catch (final SocketException | SSLException e) {
+            return "UNAVAILABLE: io exception";
         } catch (final SocketTimeoutException e) {
             return "DEADLINE_EXCEEDED";
         } catch (final IOException e) {
@@ -109,7 +118,7 @@ final class AccessProbe implements AutoCloseable {
     }
 
     JsonCall open(final String path, final String json, final byte @Nullable [] token) throws IOException {
-        final Socket socket = new Socket(InetAddress.getLoopbackAddress(), node.port());
+        final Socket socket = sockets.createSocket(InetAddress.getLoopbackAddress(), etcdPort);
         socket.setSoTimeout((int) timeout.toMillis());
         final String login =
                 token == null ? "" : "Authorization: " + HexFormat.of().formatHex(token) + "\r\n";
@@ -133,9 +142,8 @@ final class AccessProbe implements AutoCloseable {
         return administer(token, probe -> probe.askForSnapshot(timeout));
     }
 
-    String readSnapshot(final byte @Nullable [] token) {
-        return administer(
-                token, probe -> probe.readSnapshot(node.node().status().snapshotIndex(), 0, timeout));
+    String readSnapshot(final long index, final byte @Nullable [] token) {
+        return administer(token, probe -> probe.readSnapshot(index, 0, timeout));
     }
 
     /** Requests a change that leaves the members as they are, even if it is permitted. */

@@ -141,6 +141,14 @@ final class AccessTable {
 
     private AccessTable() {}
 
+    /** Returns the method that a row names. */
+    static ApiMethod<?, ?> method(final List<ApiMethod<?, ?>> methods, final String name) {
+        return methods.stream()
+                .filter(method -> method.name().matches(".*[./]" + name))
+                .findFirst()
+                .orElseThrow();
+    }
+
     private static StoreRow command(final Level level, final byte[] request) {
         return new StoreRow(level, false, request);
     }
