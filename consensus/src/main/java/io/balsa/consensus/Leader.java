@@ -94,7 +94,7 @@ final class Leader {
     boolean tick() {
         final RaftConfig config = state.config();
         final long now = clock.now();
-        tickTransfer(config.electionTicks());
+        tickTransfer();
         if (now - heartbeatAtTick >= config.heartbeatTicks()) {
             heartbeatAtTick = now;
             reads.onHeartbeatDue();
@@ -111,13 +111,13 @@ final class Leader {
         return !config.checkQuorum() || tracker.takeQuorumActive();
     }
 
-    private void tickTransfer(final int timeoutTicks) {
-        if (transfer.isLastRoundDue(timeoutTicks)
+    private void tickTransfer() {
+        if (transfer.isLastRoundDue()
                 && tracker.progressAt(tracker.slotOf(transfer.targetId())).state() == ProgressState.REPLICATE) {
             transfer.onLastRoundBegun(reads.rounds().begin(false));
             replication.oweHeartbeats();
         }
-        transfer.tick(timeoutTicks);
+        transfer.tick();
     }
 
     /** Returns the tick of the next heartbeat or the next check of the quorum. */
@@ -269,7 +269,7 @@ final class Leader {
             return Refusal.WITNESS;
         }
         if (targetId == state.nodeId()) {
-            transfer.succeedAtOnce(targetId);
+            transfer.succeedAtOnce();
         } else {
             transfer.start(targetId, withoutTail);
             if (withoutTail) {
@@ -286,7 +286,7 @@ final class Leader {
         replication.leaving(false);
         quorumMoved = true;
         if (transfer.isUnderWay() && !tracker.membership().isVoter(transfer.targetId())) {
-            transfer.giveUp();
+            transfer.onTargetRemoved();
         }
     }
 
@@ -416,14 +416,10 @@ final class Leader {
             reads.beginRound();
         }
         boolean sent = replication.drain(output, ownSlot);
-        if (transfer.isUnderWay()
-                && transfer.drain(output, state.term(), isReady(tracker.slotOf(transfer.targetId())))) {
+        if (transfer.isUnderWay() && transfer.drain(output, isReady(tracker.slotOf(transfer.targetId())))) {
             // From now on, the target of the transfer can win an election at any time, even if the voters have just
             // heard from this leader. So the lease is no longer safe.
             reads.forfeitLease();
-            if (state.failover() != null) {
-                transfer.prolong();
-            }
             sent = true;
         }
         return sent;

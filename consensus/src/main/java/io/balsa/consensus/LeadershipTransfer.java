@@ -1,52 +1,68 @@
 package io.balsa.consensus;
 
+import java.util.ArrayList;
+import java.util.List;
+
 /**
- * Transfers leadership to a given follower (dissertation, section 3.10). The leader stops accepting proposals and waits until the follower
- * has the whole log. It then asks the follower to start an election immediately, and repeats the request with each heartbeat. If the
- * transfer does not succeed within an election timeout, the leader cancels the transfer and accepts proposals again.
+ * Transfers leadership to a given follower (dissertation, section 3.10). The leader accepts no proposals meanwhile.
  *
- * <p>A new entry makes a target that has just started its election lose it, which leaves the group without a leader. So on nodes and hosts,
- * the timeout starts again with the first request. If the leader still replicates to the target after that timeout, it stops asking and
- * starts a <em>last round</em> of heartbeats. An answer of the target shows that it has ignored all requests, and cancels the transfer. So
- * does a broken connection to the target, or one more timeout.
+ * <p>Each {@link Phase} lasts at most an election timeout. The first request also sets one <em>deadline</em>, at which the leader accepts
+ * proposals again. No later request moves it, not even a request for another target. Otherwise a caller that repeats its request could
+ * block all writes.
  *
  * <p>If too few disks have room for the leader's last entries, these entries can never be committed. In that case, the caller may allow a
  * transfer to a follower that lacks these entries.
  *
- * <p>The end of each transfer is reported once. The transfer was successful if the given follower is the next leader, and this node hears
- * from that leader within an election timeout.
+ * <p>The end of each transfer is reported once.
  *
  * <p>Threading: the owner of the {@link Raft}.
  */
 final class LeadershipTransfer {
-    private static final int[] NONE = {};
+    private enum Phase {
+        NONE,
+        /** The leader waits until the target has the whole log. */
+        CATCHING_UP,
+        /** The leader asks the target to start an election, and repeats the request with each heartbeat. */
+        ASKING,
+        /**
+         * The leader no longer asks, and waits for the answer to a round of heartbeats. That answer shows that the target has ignored all
+         * requests. A new entry would make a target that has just started its election lose it, and leave the group without a leader.
+         */
+        LAST_ROUND,
+        /** This node has lost its leadership, and waits to learn the next leader. */
+        DEPOSED
+    }
 
+    private record End(int targetId, TransferResult result) {}
+
+    /** The number of phases in which the leader accepts no proposals. */
+    private static final int BLOCKING_PHASES = 3;
+
+    private static final long NEVER = Long.MAX_VALUE;
+
+    private final RaftState state;
     private final TickClock clock;
+    private Phase phase = Phase.NONE;
+    private long phaseEndTick = NEVER;
+    private long deadlineTick = NEVER;
     private int targetId;
-    private long startedAtTick;
-    private boolean told;
-    private boolean isProlonged;
-    /** The last round, or 0 before it has begun. */
-    private long lastRound;
-
     private boolean isWithoutTail;
-    /** Whether this node has lost its leadership during the transfer, and waits to learn the next leader. */
-    private boolean isDeposed;
-    /** Target ids of the transfers that have ended but were not reported yet, in order. An id is negated if its transfer failed. */
-    private int[] ended = NONE;
+    private boolean isRequestOwed;
+    private long lastRound;
+    /** The transfers that have ended but were not reported yet, in order. */
+    private List<End> ended = List.of();
 
-    private int endedCount;
-
-    LeadershipTransfer(final TickClock clock) {
+    LeadershipTransfer(final RaftState state, final TickClock clock) {
+        this.state = state;
         this.clock = clock;
     }
 
     boolean isUnderWay() {
-        return targetId() != 0;
+        return phase != Phase.NONE && phase != Phase.DEPOSED;
     }
 
     int targetId() {
-        return isDeposed ? 0 : targetId;
+        return isUnderWay() ? targetId : 0;
     }
 
     /** Returns whether the target may take over without the last entries of the leader's log. */
@@ -55,95 +71,30 @@ final class LeadershipTransfer {
     }
 
     /**
-     * Starts a transfer, or joins the same one. A transfer in its last round starts again, because it no longer asks its target.
+     * Starts a transfer, or joins the same one. A transfer in its last round asks its target again.
      *
      * @param withoutTail whether the target may take over without the last entries of the leader's log
      */
     void start(final int target, final boolean withoutTail) {
         if (target != targetId() || withoutTail != isWithoutTail) {
-            giveUp();
-        } else if (lastRound == 0) {
+            end(TransferResult.REPLACED);
+        } else if (phase != Phase.LAST_ROUND) {
             return;
+        }
+        if (deadlineTick == NEVER) {
+            // Without a failover, a transfer has no last round, and ends after one timeout as in etcd.
+            deadlineTick = clock.now() + (state.failover() == null ? 1 : BLOCKING_PHASES) * timeoutTicks();
         }
         targetId = target;
         isWithoutTail = withoutTail;
-        startedAtTick = clock.now();
-        clock.wake();
-        told = false;
-        isProlonged = false;
-        lastRound = 0;
-    }
-
-    /** Starts the timeout again, but only once per transfer. */
-    void prolong() {
-        if (!isProlonged) {
-            isProlonged = true;
-            startedAtTick = clock.now();
-        }
-    }
-
-    /** Returns whether the timeout that started with the first request has passed, and the last round has not begun. */
-    boolean isLastRoundDue(final int timeoutTicks) {
-        return isUnderWay() && isProlonged && lastRound == 0 && clock.now() >= dueAtTick(timeoutTicks);
-    }
-
-    void onLastRoundBegun(final long round) {
-        lastRound = round;
-        startedAtTick = clock.now();
-    }
-
-    /** Handles an answer to a heartbeat in the term of this leader. */
-    void onAnswer(final int peerId, final long round) {
-        if (peerId == targetId() && lastRound != 0 && round >= lastRound) {
-            giveUp();
-        }
-    }
-
-    void onUnreachable(final int peerId) {
-        onAnswer(peerId, Long.MAX_VALUE);
-    }
-
-    /**
-     * Asks the target again to start an election. The first request may be lost. Or the target may have ignored the request, because the
-     * target still had to apply a membership change.
-     */
-    void askAgain() {
-        told = false;
-    }
-
-    /** Cancels the current transfer, also one that waits for the next leader: its target may never win the election. */
-    void giveUp() {
-        end(false);
+        isRequestOwed = true;
+        enter(Phase.CATCHING_UP);
     }
 
     /** Handles a transfer whose target is this leader itself. The transfer succeeds immediately. */
-    void succeedAtOnce(final int ownId) {
-        giveUp();
-        remember(ownId, true);
-    }
-
-    /** Returns the tick at which the transfer is cancelled, or the maximum value if there is no transfer. */
-    long dueAtTick(final int timeoutTicks) {
-        return targetId != 0 ? startedAtTick + timeoutTicks : Long.MAX_VALUE;
-    }
-
-    void tick(final int timeoutTicks) {
-        if (clock.now() >= dueAtTick(timeoutTicks)) {
-            giveUp();
-        }
-    }
-
-    /** Handles the loss of leadership. The id of the next leader will later show whether the transfer was successful. */
-    void onDeposed() {
-        isDeposed = targetId != 0;
-        startedAtTick = clock.now();
-    }
-
-    /** Ends the transfer for which this node gave up leadership. The transfer succeeded if the new leader is the target of the transfer. */
-    void onLeaderKnown(final int leaderId) {
-        if (isDeposed) {
-            end(leaderId == targetId);
-        }
+    void succeedAtOnce() {
+        end(TransferResult.REPLACED);
+        remember(state.nodeId(), TransferResult.SUCCEEDED);
     }
 
     /**
@@ -151,40 +102,117 @@ final class LeadershipTransfer {
      *
      * @return whether the request was sent now
      */
-    boolean drain(final RaftOutput output, final long term, final boolean isReady) {
-        if (!isUnderWay() || told || lastRound != 0 || !isReady) {
+    boolean drain(final RaftOutput output, final boolean isReady) {
+        if (phase == Phase.LAST_ROUND || !isRequestOwed || !isReady || !output.sendTimeoutNow(targetId, state.term())) {
             return false;
         }
-        told = output.sendTimeoutNow(targetId, term);
-        return told;
+        isRequestOwed = false;
+        if (phase == Phase.CATCHING_UP) {
+            enter(Phase.ASKING);
+        }
+        return true;
+    }
+
+    /**
+     * Asks the target again to start an election. The first request may be lost. Or the target may have ignored the request, because the
+     * target still had to apply a membership change.
+     */
+    void askAgain() {
+        isRequestOwed = true;
+    }
+
+    /** Returns whether the leader has asked for a whole timeout, and the deadline leaves time for a last round. */
+    boolean isLastRoundDue() {
+        return phase == Phase.ASKING && clock.now() >= phaseEndTick && clock.now() < deadlineTick;
+    }
+
+    void onLastRoundBegun(final long round) {
+        lastRound = round;
+        enter(Phase.LAST_ROUND);
+    }
+
+    /** Handles an answer to a heartbeat in the term of this leader. */
+    void onAnswer(final int peerId, final long round) {
+        if (phase == Phase.LAST_ROUND && peerId == targetId && round >= lastRound) {
+            end(TransferResult.DECLINED);
+        }
+    }
+
+    void onUnreachable(final int peerId) {
+        if (phase == Phase.LAST_ROUND && peerId == targetId) {
+            end(TransferResult.UNREACHABLE);
+        }
+    }
+
+    void onTargetRemoved() {
+        end(TransferResult.REMOVED);
+    }
+
+    /** Returns the tick at which the current phase ends, or the maximum value if there is no transfer. */
+    long dueAtTick() {
+        return phaseEndTick;
+    }
+
+    void tick() {
+        if (clock.now() >= phaseEndTick) {
+            end(
+                    switch (phase) {
+                        case CATCHING_UP -> TransferResult.NOT_CAUGHT_UP;
+                        case ASKING, LAST_ROUND -> TransferResult.NO_ANSWER;
+                        case DEPOSED, NONE -> TransferResult.NOT_ELECTED;
+                    });
+        }
+    }
+
+    /** Handles the loss of leadership. The id of the next leader will later show whether the transfer was successful. */
+    void onDeposed() {
+        deadlineTick = NEVER;
+        if (isUnderWay()) {
+            enter(Phase.DEPOSED);
+        }
+    }
+
+    /** Ends the transfer for which this node gave up leadership. */
+    void onLeaderKnown(final int leaderId) {
+        if (phase == Phase.DEPOSED) {
+            end(leaderId == targetId ? TransferResult.SUCCEEDED : TransferResult.NOT_ELECTED);
+        }
     }
 
     /** Reports the results of transfers. */
     boolean drainEnds(final RaftOutput output) {
-        if (endedCount == 0) {
+        if (ended.isEmpty()) {
             return false;
         }
-        for (int i = 0; i < endedCount; i++) {
-            output.onTransferEnded(Math.abs(ended[i]), ended[i] > 0);
-        }
-        endedCount = 0;
+        final List<End> reported = ended;
+        ended = List.of();
+        deadlineTick = isUnderWay() ? deadlineTick : NEVER;
+        reported.forEach(end -> output.onTransferResult(end.targetId, end.result));
         return true;
     }
 
-    private void end(final boolean succeeded) {
-        if (targetId != 0) {
-            remember(targetId, succeeded);
-        }
-        targetId = 0;
-        isDeposed = false;
+    private long timeoutTicks() {
+        return state.config().electionTicks();
     }
 
-    private void remember(final int target, final boolean succeeded) {
-        if (endedCount == ended.length) {
-            final int[] longer = new int[endedCount + 2];
-            System.arraycopy(ended, 0, longer, 0, endedCount);
-            ended = longer;
+    private void enter(final Phase next) {
+        phase = next;
+        phaseEndTick = Math.min(clock.now() + timeoutTicks(), deadlineTick);
+        clock.wake();
+    }
+
+    private void end(final TransferResult result) {
+        if (phase != Phase.NONE) {
+            remember(targetId, result);
         }
-        ended[endedCount++] = succeeded ? target : -target;
+        phase = Phase.NONE;
+        phaseEndTick = NEVER;
+        // A request has ended the transfer, and the next request may come before any proposal.
+        deadlineTick = result == TransferResult.REPLACED ? deadlineTick : NEVER;
+    }
+
+    private void remember(final int target, final TransferResult result) {
+        ended = ended.isEmpty() ? new ArrayList<>() : ended;
+        ended.add(new End(target, result));
     }
 }

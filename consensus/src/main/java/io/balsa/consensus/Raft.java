@@ -37,8 +37,8 @@ public class Raft {
     public Raft(final RaftConfig config, final RecoveredState recovered) {
         final TermTable terms = recovered.terms();
         final TickClock clock = new TickClock();
-        transfer = new LeadershipTransfer(clock);
         state = new RaftState(config, recovered, new Persistence(terms.lastIndex()));
+        transfer = new LeadershipTransfer(state, clock);
         if (terms.lastTerm() > recovered.term()) {
             state.raiseTerm(terms.lastTerm());
         }
@@ -194,7 +194,8 @@ public class Raft {
 
     /**
      * Transfers leadership to another voter (dissertation, 3.10). Proposals are rejected during the transfer, at most for an election
-     * timeout, or for three with a {@link #failover}. {@link RaftOutput#onTransferEnded} reports the end.
+     * timeout, or for three with a {@link #failover}. Further requests do not extend that time. {@link RaftOutput#onTransferResult} reports
+     * the end.
      *
      * @return 0, or {@link Refusal#NOT_LEADER}, {@link Refusal#NOT_A_VOTER}, {@link Refusal#WITNESS}
      */
@@ -219,6 +220,15 @@ public class Raft {
         if (isLeader()) {
             roles.becomeFollower(state.term(), 0);
         }
+    }
+
+    /**
+     * Sets whether this node leads only as a last resort, for example because its state is wrong. Such a node votes and stores entries as
+     * usual, and ignores a transfer. It campaigns only after some election timeouts without a leader, because it may be the only voter
+     * whose log is long enough. A leader stays leader, and should then transfer its leadership.
+     */
+    public void leadAsLastResort(final boolean isLastResort) {
+        roles.leadAsLastResort(isLastResort);
     }
 
     /** Makes a follower forget its leader, so that it can vote for another node. Returns false if it has no leader, or leases are on. */

@@ -234,6 +234,11 @@ public interface RaftOutput {
         // Optional: only the caller of transferLeadership needs this.
     }
 
+    /** Reports the end of a leadership transfer with its reason. By default, it calls {@link #onTransferEnded}. */
+    default void onTransferResult(int targetId, TransferResult result) {
+        onTransferEnded(targetId, result == TransferResult.SUCCEEDED);
+    }
+
     /**
      * Reports a change of role, term or known leader.
      *

@@ -17,6 +17,8 @@ final class Roles {
     static final long NEVER = Long.MIN_VALUE / 2;
     /** Limit of the estimated sync time of another voter, in election timeouts. One very slow sync must not delay elections for long. */
     private static final long LONGEST_SYNC = 10;
+    /** Number of election timeouts that a node of last resort leaves to the other voters. */
+    private static final int LAST_RESORT_TIMEOUTS = 2;
 
     private final RaftState state;
     private final TickClock clock;
@@ -33,6 +35,10 @@ final class Roles {
     private boolean everHeard;
     /** See {@link Raft#onApplyAwaitsLeader}. */
     private boolean applyAwaitsLeader;
+    /** See {@link Raft#leadAsLastResort}. */
+    private boolean isLastResort;
+    /** Number of election timeouts that this node must still let pass without a leader. */
+    private int timeoutsToSkip;
     /** Null if the first election was never delayed, or once this node has known a leader. */
     private @Nullable FirstElection firstElection;
 
@@ -145,12 +151,21 @@ final class Roles {
     boolean isPromotable() {
         final Membership membership = tracker.membership();
         return membership.isVoter(state.nodeId())
+                && timeoutsToSkip == 0
                 && lostEntries.mayVote()
                 && !membership.isWitness(state.nodeId())
                 && state.pendingSnapshotIndex() <= state.commitIndex()
                 && !follower.isSnapshotWanted()
                 && (!state.memberships().isAnyCommitted(state.commitIndex())
                         || (applyAwaitsLeader && !state.memberships().hasSeveral()));
+    }
+
+    void leadAsLastResort(final boolean isOn) {
+        if (isOn != isLastResort) {
+            isLastResort = isOn;
+            timeoutsToSkip = isOn ? LAST_RESORT_TIMEOUTS : 0;
+            cancelOutdatedElection();
+        }
     }
 
     void onApplyAwaitsLeader(final boolean awaits) {
@@ -272,7 +287,7 @@ final class Roles {
                 becomeFollower(state.term(), 0);
             }
         } else {
-            transfer.tick(state.config().electionTicks());
+            transfer.tick();
             tickFollower();
         }
         clock.sleepUntil(dueAtTick());
@@ -280,7 +295,7 @@ final class Roles {
 
     private long dueAtTick() {
         final long roleDue = isLeader() ? leader.dueAtTick() : Math.min(timer.dueAtTick(), follower.dueAtTick());
-        return Math.min(roleDue, transfer.dueAtTick(state.config().electionTicks()));
+        return Math.min(roleDue, transfer.dueAtTick());
     }
 
     private void tickFollower() {
@@ -294,6 +309,7 @@ final class Roles {
             if (isPromotable() && !isFirstElectionDelayed()) {
                 campaign(state.config().preVote(), false);
             } else {
+                timeoutsToSkip = Math.max(0, timeoutsToSkip - 1);
                 timer.restart();
                 // Forget the leader, so that the waiting reads are rejected. Otherwise they could wait forever.
                 becomeFollower(state.term(), 0);
@@ -696,6 +712,7 @@ final class Roles {
         clock.wake();
         if (leaderId != 0) {
             transfer.onLeaderKnown(leaderId);
+            timeoutsToSkip = isLastResort ? LAST_RESORT_TIMEOUTS : 0;
             firstElection = null;
             final Failover failover = state.failover();
             if (failover != null) {

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.consensus.membership.Membership;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests leadership transfers: dissertation, section 3.10. */
 class LeadershipTransferTest {
@@ -273,6 +275,46 @@ class LeadershipTransferTest {
         leader.raft().onHeartbeatReply(2, 1, 1);
 
         assertThat(leader.drain()).containsExactly("timeout-now to=2 term=1");
+    }
+
+    /** Node 1 is the leader itself. The targets hang, and a row of requests arrives in each tick of the period. */
+    @ParameterizedTest
+    @CsvSource({"2, 1", "2, 7", "2 3, 1", "2 3, 7", "1 2, 1", "3 1 2, 4"})
+    void shouldKeepOneDeadlineWhenRequestsAreRepeated(final String targets, final int periodTicks) {
+        for (final int timeouts : new int[] {1, 3}) {
+            final ScriptedRaft leader = ScriptedRaft.settledLeader(5);
+            if (timeouts == 3) {
+                leader.raft().failover();
+            }
+
+            int ticks = 0;
+            do {
+                assertThat(ticks).isLessThan(timeouts * ELECTION_TICKS);
+                for (final String target : ticks++ % periodTicks == 0 ? targets.split(" ") : new String[0]) {
+                    leader.raft().transferLeadership(Integer.parseInt(target));
+                }
+                leader.settle();
+                leader.raft().onHeartbeatReply(4, 1, 0);
+                leader.raft().onHeartbeatReply(5, 1, 0);
+                leader.tick(1);
+            } while (leader.raft().propose(1) == Refusal.TRANSFERRING);
+
+            assertThat(leader.raft().isLeader()).isTrue();
+        }
+    }
+
+    @Test
+    void shouldGiveTheNextTransferItsOwnDeadline() {
+        final ScriptedRaft leader = ScriptedRaft.settledLeader(3);
+        leader.raft().transferLeadership(2);
+        leader.tick(ELECTION_TICKS - 1);
+        leader.raft().transferLeadership(1);
+        leader.accept(2, 1).settle();
+
+        leader.raft().transferLeadership(3);
+        leader.tick(ELECTION_TICKS - 1);
+
+        assertThat(leader.raft().status().transferTargetId()).isEqualTo(3);
     }
 
     /** Returns a leader as on nodes and hosts, which has asked node 2 for a whole election timeout. */

@@ -90,14 +90,14 @@ class TransferResultTest {
     }
 
     @Test
-    void shouldRestartItsTimeoutWhenAnotherTargetIsNamed() {
+    void shouldKeepItsDeadlineWhenAnotherTargetIsNamed() {
         final ScriptedRaft leader = ScriptedRaft.settledLeader(3);
         leader.raft().transferLeadership(2);
         leader.tick(ELECTION_TICKS - 1).settle();
 
         leader.raft().transferLeadership(3);
 
-        assertThat(leader.tick(ELECTION_TICKS - 1).settle()).doesNotContain("transfer-ended to=3 failed");
+        assertThat(leader.settle()).doesNotContain("transfer-ended to=3 failed");
         assertThat(leader.tick(1).settle()).contains("transfer-ended to=3 failed");
     }
 

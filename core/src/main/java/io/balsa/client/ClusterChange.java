@@ -105,5 +105,10 @@ public final class ClusterChange {
                 final MemberConnection leader, final DirectBuffer buffer, final int offset, final int length) {
             return buffer.getStringWithoutLengthUtf8(offset, length);
         }
+
+        @Override
+        public boolean blocksWrites() {
+            return operation == ClusterOperation.LEAD;
+        }
     }
 }

@@ -34,6 +34,11 @@ final class LeaderRequest<T> implements MemberConnection.Listener {
          */
         @Nullable
         T decode(MemberConnection leader, DirectBuffer buffer, int offset, int length);
+
+        /** Returns whether writes wait during the request. A leader that has tried it in vain is then not asked again. */
+        default boolean blocksWrites() {
+            return false;
+        }
     }
 
     /**
@@ -58,6 +63,10 @@ final class LeaderRequest<T> implements MemberConnection.Listener {
     /** Number of times that the request was sent and may have taken effect. */
     private int inDoubt;
 
+    /** The last leader that has reported an unknown outcome, 0 for none. */
+    private int doubtingId;
+
+    private String doubt = "";
     private long nowNs;
 
     /** Starts looking for the leader; {@link #poll} continues the search. */
@@ -160,7 +169,8 @@ final class LeaderRequest<T> implements MemberConnection.Listener {
     private ClientException failure() {
         final String circumstances = "request=" + name + ", timeoutMs="
                 + TimeUnit.NANOSECONDS.toMillis(config.requestTimeoutNs()) + ", members=" + config.members()
-                + ", problems=" + leader.problems() + ", last refusal=" + lastRefusal;
+                + ", problems=" + leader.problems() + ", last refusal=" + lastRefusal
+                + (lastRefusal.endsWith(doubt) ? "" : ", earlier answer=" + doubt);
         if (inDoubt > 0) {
             return new IndeterminateOutcomeException("a request to the leader may or may not have taken effect: "
                     + circumstances + "; check the state of the cluster, and repeat the request");
@@ -171,6 +181,9 @@ final class LeaderRequest<T> implements MemberConnection.Listener {
 
     @Override
     public void onFound() {
+        if (question.blocksWrites() && leader.nodeId() == doubtingId) {
+            throw new IndeterminateOutcomeException(doubt);
+        }
         question.encode(encoder, leader.sendBuffer());
         inDoubt++;
     }
@@ -195,7 +208,10 @@ final class LeaderRequest<T> implements MemberConnection.Listener {
             return answer != null;
         }
         final String reason = buffer.getStringWithoutLengthUtf8(bodyOffset, bodyLength);
-        if (status != ResponseStatus.OUTCOME_UNKNOWN) {
+        if (status == ResponseStatus.OUTCOME_UNKNOWN) {
+            doubtingId = leader.nodeId();
+            doubt = reason;
+        } else {
             inDoubt--;
         }
         if (status == ResponseStatus.CHANGE_REFUSED) {

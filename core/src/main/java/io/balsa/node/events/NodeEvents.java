@@ -3,6 +3,7 @@ package io.balsa.node.events;
 import static io.balsa.node.events.EventLog.log;
 
 import io.balsa.consensus.Role;
+import io.balsa.consensus.TransferResult;
 import io.balsa.consensus.membership.Membership;
 import io.balsa.disk.PathText;
 import io.balsa.disk.StorageException;
@@ -127,13 +128,15 @@ public final class NodeEvents {
                 term);
     }
 
-    public static void transferEnded(final int nodeId, final int targetId, final boolean succeeded) {
+    public static void transferEnded(final int nodeId, final int targetId, final TransferResult result) {
         log(
                 System.Logger.Level.INFO,
-                "node {0} {1} leadership: targetId={2}",
+                result == TransferResult.SUCCEEDED
+                        ? "node {0} handed over leadership: targetId={1}"
+                        : "node {0} could not hand over leadership: targetId={1}, reason={2}",
                 nodeId,
-                succeeded ? "handed over" : "could not hand over",
-                targetId);
+                targetId,
+                result.text());
     }
 
     public static void snapshotSetAside(final int nodeId, final StorageException damage) {

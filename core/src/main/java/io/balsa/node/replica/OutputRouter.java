@@ -4,6 +4,7 @@ import io.balsa.consensus.History;
 import io.balsa.consensus.Rest;
 import io.balsa.consensus.Role;
 import io.balsa.consensus.Taken;
+import io.balsa.consensus.TransferResult;
 import io.balsa.network.Transport;
 import io.balsa.node.CommandStage;
 import io.balsa.node.replica.peers.PeerPublisher;
@@ -179,8 +180,8 @@ final class OutputRouter extends PeerPublisher implements Rest.Output, History.O
     }
 
     @Override
-    public void onTransferEnded(final int targetId, final boolean succeeded) {
-        roleChange.onTransferEnded(targetId, succeeded);
+    public void onTransferResult(final int targetId, final TransferResult result) {
+        roleChange.onTransferEnded(targetId, result);
         agenda.onNews();
     }
 

@@ -4,6 +4,7 @@ import io.balsa.apply.ApplyAgent;
 import io.balsa.client.EgressRing;
 import io.balsa.consensus.RaftStatus;
 import io.balsa.consensus.Role;
+import io.balsa.consensus.TransferResult;
 import io.balsa.node.events.NodeEvents;
 import io.balsa.node.replica.members.AdminRequests;
 import io.balsa.node.replica.requests.WaitingReads;
@@ -64,10 +65,10 @@ final class RoleChange {
     }
 
     /** Handles the end of a transfer of leadership that this node started. */
-    void onTransferEnded(final int targetId, final boolean succeeded) {
-        adminRequests.onTransferEnded(targetId, succeeded);
+    void onTransferEnded(final int targetId, final TransferResult result) {
+        adminRequests.onTransferEnded(targetId, result);
         if (targetId != counters.nodeId()) {
-            NodeEvents.transferEnded(counters.nodeId(), targetId, succeeded);
+            NodeEvents.transferEnded(counters.nodeId(), targetId, result);
         }
     }
 }

@@ -2,6 +2,7 @@ package io.balsa.node.replica.members;
 
 import io.balsa.consensus.Raft;
 import io.balsa.consensus.Refusal;
+import io.balsa.consensus.TransferResult;
 import io.balsa.consensus.membership.Membership;
 import io.balsa.consensus.membership.MembershipChange;
 import io.balsa.consensus.membership.MembershipChange.Operation;
@@ -233,21 +234,20 @@ public final class AdminRequests {
      * Handles the end of a leadership transfer. Completes requests from the front of the queue, as long as their target is
      * {@code targetId}. For example, if the requested targets are 2, 3, 2, the end of the first transfer completes only the first request.
      */
-    public void onTransferEnded(final int targetId, final boolean succeeded) {
+    public void onTransferEnded(final int targetId, final TransferResult result) {
         status.update(raft);
         while (!transfers.isEmpty() && transfers.element().targetId() == targetId) {
-            end(transfers.remove(), succeeded);
+            final Transfer transfer = transfers.remove();
+            if (result == TransferResult.SUCCEEDED) {
+                transfer.done().complete(null);
+            } else {
+                fail(transfer, result.text());
+            }
         }
     }
 
-    private void end(final Transfer transfer, final boolean succeeded) {
-        if (succeeded) {
-            transfer.done().complete(null);
-        } else {
-            transfer.done()
-                    .completeExceptionally(ChangeFailures.unknown(
-                            TRANSFER + transfer.targetId(), nodeId, "the target node did not become leader in time"));
-        }
+    private void fail(final Transfer transfer, final String reason) {
+        transfer.done().completeExceptionally(ChangeFailures.unknown(TRANSFER + transfer.targetId(), nodeId, reason));
     }
 
     /** Handles a change of the role or term. */
@@ -265,7 +265,7 @@ public final class AdminRequests {
             memberships.close();
         }
         while (!transfers.isEmpty()) {
-            end(transfers.remove(), false);
+            fail(transfers.remove(), "the node has stopped");
         }
     }
 

@@ -404,7 +404,8 @@ public final class MembershipRequests {
         confirmedIndex = index;
         if (!raft.membership().isVoter(nodeId)) {
             if (handOver.tryLeave()) {
-                handOverTicksLeft = electionTicks;
+                // The entry is confirmed twice: when it is committed, and when it is applied.
+                handOverTicksLeft = handOverTicksLeft == 0 ? electionTicks : handOverTicksLeft;
                 return;
             }
             raft.stepDown();
