@@ -147,7 +147,15 @@ final class Applier {
         entries.onRestored();
         final QueryRunner runner = queries;
         if (runner != null) {
-            runner.onRestored();
+            runner.reviewEventRequests();
+        }
+    }
+
+    void quarantine(final boolean isOn) {
+        reply.quarantine(isOn);
+        final QueryRunner runner = queries;
+        if (runner != null) {
+            runner.reviewEventRequests();
         }
     }
 

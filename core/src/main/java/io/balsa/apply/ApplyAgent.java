@@ -37,6 +37,10 @@ import org.jspecify.annotations.Nullable;
  * reported to the client, see {@link MachineCalls}. Exceptions about a damaged log are not wrapped.
  */
 public final class ApplyAgent implements Agent {
+    /** Why a quarantined replica refuses a request. */
+    public static final String QUARANTINED =
+            "this replica is quarantined, because its state differs from that of the others; ask another member";
+
     /** Number of ticks between two attempts to store the state on a full disk. */
     private static final int RETRY_TICKS = 20;
     /** A group with this many unapplied entries is worth the memory of its {@link #shares}. */
@@ -151,6 +155,11 @@ public final class ApplyAgent implements Agent {
     /** Enables or disables replies to commands and to session requests. A leader enables them, and so does a node whose clients wait. */
     public void respond(final boolean on) {
         applier.reply.respond(on);
+    }
+
+    /** See {@link OwnedState#quarantine}. Any thread may call this. */
+    public boolean isQuarantined() {
+        return applier.reply.isQuarantined();
     }
 
     /**

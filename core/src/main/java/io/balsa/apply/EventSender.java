@@ -5,6 +5,7 @@ import io.balsa.client.EgressRing;
 import io.balsa.client.ResponseStatus;
 import io.balsa.codec.EventBatch;
 import java.util.ArrayDeque;
+import java.util.function.BooleanSupplier;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.collections.Long2ObjectHashMap;
 
@@ -22,6 +23,7 @@ final class EventSender {
     private final SessionEvents events;
     private final EgressRing egress;
     private final int maxAnswerLength;
+    private final BooleanSupplier isQuarantined;
     private final Long2ObjectHashMap<Request> requestBySession = new Long2ObjectHashMap<>();
     /** Requests whose answer may be ready now. */
     private final ArrayDeque<Request> due = new ArrayDeque<>(0);
@@ -33,7 +35,9 @@ final class EventSender {
             final SessionTable sessions,
             final SessionEvents events,
             final EgressRing egress,
-            final int maxAnswerLength) {
+            final int maxAnswerLength,
+            final BooleanSupplier isQuarantined) {
+        this.isQuarantined = isQuarantined;
         this.sessions = sessions;
         this.events = events;
         this.egress = egress;
@@ -68,8 +72,8 @@ final class EventSender {
         }
     }
 
-    /** Called after a snapshot has replaced all sessions and events. */
-    void onRestored() {
+    /** Checks all requests again, because a snapshot has replaced the sessions and events, or a quarantine has begun. */
+    void reviewRequests() {
         requestBySession.values().forEach(this::addDue);
     }
 
@@ -113,10 +117,12 @@ final class EventSender {
     /** Returns false if the egress ring has no space. */
     private boolean answer(final Request request) {
         final MutableDirectBuffer batch = events.calls().response().room(maxAnswerLength);
-        final boolean isOpen = sessions.isOpen(request.sessionId);
+        final boolean isRefused = isQuarantined.getAsBoolean();
+        final boolean isOpen = !isRefused && sessions.isOpen(request.sessionId);
         final int length = isOpen && request.isWaiting ? fill(request, batch) : 0;
         if (request.isWaiting && (!isOpen || length > 0)) {
-            final ResponseStatus status = isOpen ? ResponseStatus.OK : ResponseStatus.SESSION_UNKNOWN;
+            final ResponseStatus status =
+                    isOpen ? ResponseStatus.OK : isRefused ? ResponseStatus.NOT_LEADER : ResponseStatus.SESSION_UNKNOWN;
             if (!egress.offerReply(request.connectionId, request.correlationId, status.code(), batch, 0, length)) {
                 return false;
             }

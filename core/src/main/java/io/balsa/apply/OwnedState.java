@@ -64,6 +64,11 @@ public final class OwnedState {
         return state.calls.exceptions();
     }
 
+    /** Sets whether the state may be wrong, so that no client gets a reply, an answer, an event or a copy from it. */
+    public void quarantine(final boolean isOn) {
+        applier.quarantine(isOn);
+    }
+
     /** Returns the splits of this replica. */
     public Splits splits() {
         return state.splits;
@@ -147,7 +152,7 @@ public final class OwnedState {
     /** Returns why a client may not copy the snapshots, or null if it may. */
     public @Nullable String whyNoCopy(final long connectionId, final byte[] credentials) {
         final String refusal = whyNoAdministrator(connectionId, credentials);
-        final String reason = state.machine.whyNoBackup();
+        final String reason = applier.reply.isQuarantined() ? ApplyAgent.QUARANTINED : state.machine.whyNoBackup();
         return (refusal != null || reason.isEmpty()) ? refusal : reason;
     }
 

@@ -45,6 +45,7 @@ final class PendingReply {
     private final BufferPool pool;
     private final long gatewayId;
     private volatile boolean responding;
+    private volatile boolean isQuarantined;
     private boolean isStaging;
 
     private UnsafeBuffer waiting = BufferPool.NONE;
@@ -65,6 +66,15 @@ final class PendingReply {
     /** See {@link ApplyAgent#respond}. */
     void respond(final boolean on) {
         responding = on;
+    }
+
+    /** See {@link OwnedState#quarantine}. The client of a command gets its reply from the next leader. */
+    void quarantine(final boolean isOn) {
+        isQuarantined = isOn;
+    }
+
+    boolean isQuarantined() {
+        return isQuarantined;
     }
 
     /** Returns whether this node sends replies to clients for the entries that it applies. */
@@ -205,7 +215,7 @@ final class PendingReply {
             final int offset,
             final int length) {
         return switch (kind) {
-            case COMMAND -> egress.offerCommandReply(first, second, code, bytes, offset, length);
+            case COMMAND -> isQuarantined || egress.offerCommandReply(first, second, code, bytes, offset, length);
             case SESSION_OPENED -> egress.offerSessionOpened(gatewayId, first, second, third, code);
             default -> egress.offerReply(first, second, code, bytes, offset, length);
         };

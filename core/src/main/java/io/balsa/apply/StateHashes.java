@@ -101,12 +101,22 @@ public final class StateHashes {
         return NONE;
     }
 
-    /** Returns whether two hashes exist and are of the same kind: both are quick hashes, or both come from {@code stateHash}. */
-    public static boolean areComparable(final long hash, final long other) {
-        return hash != NONE && other != NONE && isMarked(hash) == isMarked(other);
+    /** Returns the lowest index above the given one at which a hash is kept, 0 for none. */
+    public long indexAfter(final long index) {
+        long lowest = 0;
+        for (final long kept : indexes) {
+            lowest = kept > index && (lowest == 0 || kept < lowest) ? kept : lowest;
+        }
+        return lowest;
     }
 
-    private static boolean isMarked(final long hash) {
+    /** Returns whether two hashes exist and are of the same kind: both are quick hashes, or both come from {@code stateHash}. */
+    public static boolean areComparable(final long hash, final long other) {
+        return hash != NONE && other != NONE && isWhole(hash) == isWhole(other);
+    }
+
+    /** Returns whether a hash comes from {@code stateHash}, and so covers the whole state. */
+    public static boolean isWhole(final long hash) {
         return hash >>> MARK_SHIFT == MARK;
     }
 

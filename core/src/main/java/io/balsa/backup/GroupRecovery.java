@@ -2,6 +2,7 @@ package io.balsa.backup;
 
 import io.balsa.client.ClientException;
 import io.balsa.client.HostSurvey;
+import io.balsa.client.Impairment;
 import io.balsa.client.ReplicaReport;
 import io.balsa.client.SnapshotPiece;
 import io.balsa.client.hosts.RestoreCall.Step;
@@ -48,10 +49,16 @@ record GroupRecovery(Disk disk, RestoreCalls hosts, Consumer<String> notes) {
             throw new ClientException("a majority of the voters runs, so the group needs no recovery: groupId="
                     + hosts.groupId + "; wait for its election, and check that its hosts reach each other");
         }
-        if (!accepts.test(warning(survivors))) {
+        final ReplicaReport best = survivors.stream()
+                .filter(each -> !isQuarantined(each))
+                .findFirst()
+                .orElseThrow(() -> new ClientException("only quarantined replicas are left: groupId=" + hosts.groupId
+                        + "; restore a backup, or accept their state as in"
+                        + " docs/operate/failures.md#replicas-that-differ"));
+        if (!accepts.test(warning(survivors, best))) {
             throw new ClientException("not confirmed, so nothing was changed; type yes, or add --yes in a script");
         }
-        final int hostId = survivors.get(0).hostId();
+        final int hostId = best.hostId();
         final byte[] leftOut = hosts.send(hostId, hosts.call(Step.REPLAY));
         if (leftOut.length > 0) {
             notes.accept("warning: " + new String(leftOut, StandardCharsets.UTF_8));
@@ -70,19 +77,24 @@ record GroupRecovery(Disk disk, RestoreCalls hosts, Consumer<String> notes) {
         return !best.isJoint() && 2 * fitCount > best.voters().size();
     }
 
+    private static boolean isQuarantined(final ReplicaReport replica) {
+        final Impairment impairment = replica.impairment();
+        return impairment != null && impairment.cause() == Impairment.Cause.DIFFERENT_STATE;
+    }
+
     private RestoreMark markOf(final ReplicaReport replica) {
         return hosts.markOf(replica.hostId());
     }
 
-    private List<String> warning(final List<ReplicaReport> survivors) {
+    private List<String> warning(final List<ReplicaReport> survivors, final ReplicaReport best) {
         final List<String> lines = new ArrayList<>();
         survivors.forEach(each -> lines.add(
                 "host " + each.hostId() + ": last index=" + markOf(each).lastIndex() + ", term="
-                        + markOf(each).lastTerm() + (markOf(each).hasLoss() ? ", has lost entries" : "")));
-        final ReplicaReport best = survivors.get(0);
+                        + markOf(each).lastTerm() + (markOf(each).hasLoss() ? ", has lost entries" : "")
+                        + (isQuarantined(each) ? ", is quarantined" : "")));
         final long lastIndex = markOf(best).lastIndex();
         final Set<Integer> lostIds = new TreeSet<>(best.voters());
-        survivors.stream().filter(each -> !markOf(each).hasLoss()).forEach(each -> lostIds.remove(each.hostId()));
+        survivors.stream().filter(each -> !markOf(each).hasLoss() && !isQuarantined(each)).forEach(each -> lostIds.remove(each.hostId()));
         lines.add("The backup gets the log of host " + best.hostId() + " up to entry " + lastIndex
                 + ". Its last commands may never have been acknowledged.");
         // A stopped replica does not report its voters.

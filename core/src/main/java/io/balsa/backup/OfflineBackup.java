@@ -6,6 +6,7 @@ import io.balsa.log.EntryConsumer;
 import io.balsa.log.directory.LogSalvage;
 import io.balsa.node.NodeRestore;
 import io.balsa.node.restore.LogReplay;
+import io.balsa.snapshot.QuarantineMark;
 import io.balsa.snapshot.SnapshotCopy;
 import io.balsa.snapshot.SnapshotFile;
 import io.balsa.statemachine.StateMachine;
@@ -44,9 +45,18 @@ public final class OfflineBackup {
                     + nodes.get(0).directory() + "; add the directory of a node that is not a witness");
         }
         best = full.get(0);
+        // The entries of a quarantined node are right, but its snapshots are not.
+        final List<RemainingNode> trusted = full.stream()
+                .filter(node -> !disk.exists(QuarantineMark.pathIn(node.directory())))
+                .toList();
+        if (trusted.isEmpty()) {
+            throw new IllegalArgumentException("the state of this node differs from that of its cluster: file="
+                    + QuarantineMark.pathIn(best.directory())
+                    + "; add the directory of another node, or delete the file to accept this state");
+        }
         log = new RemainingLog(
                 disk,
-                full.stream().flatMap(node -> node.snapshots().stream()).toList(),
+                trusted.stream().flatMap(node -> node.snapshots().stream()).toList(),
                 full.stream()
                         .flatMap(node -> LogSalvage.runsOf(disk, node.directory(), progress).stream())
                         .toList());

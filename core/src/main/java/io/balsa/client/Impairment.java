@@ -31,7 +31,9 @@ public record Impairment(Cause cause, long durationMs) {
          * The state machine of this leader rejects writes. Only a {@link ReplicaReport} has this cause, without a duration. The replica keeps
          * its role. It still reads and deletes, except during the restore of a range store.
          */
-        FULL_STATE("rejects writes, because its state is full or has an alarm, or its restore is unfinished");
+        FULL_STATE("rejects writes, because its state is full or has an alarm, or its restore is unfinished"),
+        /** The state of the replica differs from that of the other members. It answers no client and does not lead, but still votes. */
+        DIFFERENT_STATE("quarantined, because its state differs from that of the others (replace it while all others run)");
 
         private final String text;
 

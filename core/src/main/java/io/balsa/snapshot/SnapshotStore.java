@@ -105,6 +105,7 @@ public final class SnapshotStore {
     private final List<SnapshotReader> readers = new CopyOnWriteArrayList<>();
 
     private final SnapshotDisk shared;
+    private final QuarantineMark quarantine;
     private volatile Runnable onWithdrawn = () -> {};
 
     /** Whether the directory exists and is durable. */
@@ -115,6 +116,7 @@ public final class SnapshotStore {
         this.shared = shared;
         this.slot = slot;
         disk = shared.disk;
+        quarantine = new QuarantineMark(disk, directory);
     }
 
     /**
@@ -139,14 +141,29 @@ public final class SnapshotStore {
         }
     }
 
-    /** Creates an empty store for another group of this host. Deletes all that its directory contains. */
+    /** Creates an empty store for another group of this host. Deletes all that its directory contains. It inherits a quarantine. */
     public SnapshotStore createOther(final Path groupDirectory) throws IOException {
         if (disk.exists(groupDirectory)) {
             Folders.delete(disk, groupDirectory);
         }
         final SnapshotStore store = new SnapshotStore(shared, groupDirectory.resolve(DIRECTORY), null);
         store.createDirectory();
+        store.quarantine.set(quarantine.index());
+        store.storeQuarantine();
         return store;
+    }
+
+    /** Returns the mark that says whether these snapshots may contain a wrong state. */
+    public QuarantineMark quarantine() {
+        return quarantine;
+    }
+
+    /** Makes a change of the {@link #quarantine} durable. */
+    public void storeQuarantine() throws IOException {
+        if (!quarantine.isStored()) {
+            createDirectory();
+            quarantine.write();
+        }
     }
 
     /** Creates the directory if necessary, and makes it durable. A state machine on disk needs it before its first checkpoint. */
@@ -205,6 +222,7 @@ public final class SnapshotStore {
     }
 
     private void recover(final long logBaseIndex) throws IOException {
+        quarantine.read();
         for (final Path file : disk.list(directory)) {
             if (nameOf(file).endsWith(UNFINISHED)) {
                 disk.delete(file);

@@ -144,7 +144,7 @@ class SessionEventsTest {
         final SessionTable sessions = new SessionTable(0);
         final SessionEvents events = new SessionEvents(
                 sessions, new MachineCalls(new JournalMachine(), new CallScratch(1), new ApplyProgress()));
-        final EventSender eventSender = new EventSender(sessions, events, new EgressRing(4096), 100);
+        final EventSender eventSender = new EventSender(sessions, events, new EgressRing(4096), 100, () -> false);
         sessions.open(1, 1, 1, 0);
         events.addQueue(1, 1).add(new UnsafeBuffer(new byte[1]), 0, 1, 100);
         eventSender.ask(CONNECTION, 1, 1, 0);
@@ -164,7 +164,7 @@ class SessionEventsTest {
         final SessionTable sessions = new SessionTable(0);
         final SessionEvents events = new SessionEvents(
                 sessions, new MachineCalls(new JournalMachine(), new CallScratch(1), new ApplyProgress()));
-        final EventSender eventSender = new EventSender(sessions, events, new EgressRing(4096), 100);
+        final EventSender eventSender = new EventSender(sessions, events, new EgressRing(4096), 100, () -> false);
         for (int sessionId = 1; sessionId <= 5; sessionId++) {
             sessions.open(sessionId, 1, 5, 0);
             events.addQueue(sessionId, 1).add(new UnsafeBuffer(new byte[1]), 0, 1, 100);

@@ -127,24 +127,51 @@ class ExceptionComparisonTest {
     }
 
     @Test
-    void shouldOnlyReportWhenAMajorityThrows() {
+    void shouldQuarantineTheOnlyNodeThatDoesNotThrow() {
         start(Fault.COMMAND, Fault.COMMAND, Fault.NONE);
 
         cluster.send(1, cluster.open(), 1);
         run(1);
+        assertThat(IntStream.rangeClosed(1, 3).mapToObj(cluster::queryLocally))
+                .containsExactly(ResponseStatus.OK, ResponseStatus.OK, ResponseStatus.NOT_LEADER);
 
         assertThat(IntStream.rangeClosed(1, 3).mapToLong(this::differences)).containsExactly(1L, 1L, 2L);
         assertThat(IntStream.rangeClosed(1, 3)).allMatch(id -> cluster.node(id).failure() == null);
+        restart(3, Fault.NONE);
+        assertThat(cluster.queryLocally(3)).isEqualTo(ResponseStatus.NOT_LEADER);
     }
 
     @Test
-    void shouldNotWaitForeverForAConnectedNode() {
+    void shouldQuarantineANodeThatHasContinuedAfterItsException() {
+        start(Fault.COMMAND, Fault.NONE, Fault.NONE);
+        cluster.send(1, cluster.open(), 1);
+        cluster.await(() -> exceptions(1) == 1);
+        cluster.pause(2, true);
+        cluster.pause(3, true);
+        run(6);
+
+        cluster.pause(2, false);
+        cluster.pause(3, false);
+        run(3);
+        restart(1, Fault.NONE);
+
+        assertThat(cluster.queryLocally(1)).isEqualTo(ResponseStatus.NOT_LEADER);
+    }
+
+    @Test
+    void shouldOnlyVoteInsteadOfStoppingWhileAnotherNodeIsSilent() {
         start(Fault.COMMAND, Fault.NONE, Fault.NONE);
         cluster.pause(3, true);
 
         cluster.send(1, cluster.open(), 1);
-        run(6);
+        run(8);
+        assertThat(cluster.queryLocally(1)).isEqualTo(ResponseStatus.NOT_LEADER);
+        assertThat(String.valueOf(cluster.lastAnswer(1))).doesNotContain(ResponseStatus.QUERY_FAILED.name());
+        assertThat(cluster.node(1).status().leaderId()).isEqualTo(2);
+        cluster.open();
 
+        cluster.pause(3, false);
+        run(2);
         assertThat(cluster.node(1).failure()).hasMessageContaining("it applies the entries again");
     }
 

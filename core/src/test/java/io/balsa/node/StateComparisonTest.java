@@ -2,6 +2,7 @@ package io.balsa.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.disk.Folders;
 import io.balsa.statemachine.CommittedCommand;
 import io.balsa.statemachine.StateMachine;
 import io.balsa.testing.CapturedLog;
@@ -9,6 +10,8 @@ import io.balsa.testing.Thorough;
 import io.balsa.typed.Codec;
 import io.balsa.typed.Codecs;
 import io.balsa.typed.TypedStateMachine;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -31,6 +34,7 @@ class StateComparisonTest {
     void shouldReportTheFirstRangeWhenAReplicaDiffers() {
         try (cluster) {
             restart(2, new FillingMachine(0, 35));
+            cluster.lead(1);
 
             cluster.write();
             cluster.write();
@@ -51,6 +55,7 @@ class StateComparisonTest {
             restart(1, new Label("right"));
             restart(2, new Label("wrong"));
             restart(3, new Label("right"));
+            cluster.lead(1);
 
             cluster.write();
 
@@ -80,13 +85,16 @@ class StateComparisonTest {
     }
 
     @Test
-    void shouldEndTheReportWhenTheReplicaIsReplaced() {
+    void shouldEndTheReportWhenTheReplicaIsReplaced() throws IOException {
         try (cluster) {
             restart(3, new FillingMachine(0, FIRST));
+            cluster.lead(1);
             cluster.write();
             awaitDifferences(1, 1, 2);
 
-            restart(3, new FillingMachine(0));
+            cluster.stop(3);
+            Folders.delete(cluster.disk(3), Path.of("/node-3"));
+            cluster.start(3, UNCHANGED);
             cluster.write();
 
             awaitDifferences(0, 0, 0);

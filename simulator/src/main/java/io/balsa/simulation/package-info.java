@@ -47,7 +47,7 @@
  *   FullDisksChecker     in plan full, after the faults: some disks stay full, and the cluster rejects writes but continues otherwise
  *   RejectedSnapshotChecker  in a fifth of these runs instead: a node cannot install any snapshot, and the others do not keep their logs for it
  *   ActingLeaderChecker  in plan listeners: at most one node is told that it is leader
- *   ComparisonChecker    in plan typed: the nodes report a replica that differs, and no other one
+ *   ComparisonChecker    in plan typed: a replica that differs is quarantined, and a majority stays in service
  *   AddressChecker       in plan move: all members know the current addresses, even after a power cut
  *   LivenessChecker      in the calm: all nodes must work and agree within a time limit, also with a new client
  *   NothingWrongChecker  in the calm: no election, lost connection or unknown result without a cause

@@ -3,6 +3,7 @@ package io.balsa.node.host;
 import static io.balsa.node.host.NodePages.OK;
 import static io.balsa.node.host.NodePages.UNAVAILABLE;
 
+import io.balsa.client.Impairment;
 import io.balsa.monitoring.HttpPage;
 import io.balsa.monitoring.Metric;
 import io.balsa.monitoring.MetricsText;
@@ -79,9 +80,13 @@ record GroupPages(Host host, Groups groups, Readiness readiness, List<Metric> me
         final long failed =
                 groups.living().filter(group -> group.failure() != null).count();
         final long leaderless = groups.living().filter(HostedGroup::lacksLeader).count() + lost;
-        final String counts =
-                ": groups=" + count + ", without leader=" + leaderless + ", failed=" + failed + obstacles();
-        if (2 * (failed + leaderless) > count) {
+        final long quarantined = groups.living()
+                .filter(group -> group.published.isQuarantined() && !group.lacksLeader())
+                .count();
+        final String counts = ": groups=" + count + ", without leader=" + leaderless + ", failed=" + failed
+                + (quarantined == 0 ? "" : ", " + Impairment.Cause.DIFFERENT_STATE.text() + "=" + quarantined)
+                + obstacles();
+        if (2 * (failed + leaderless + quarantined) > count) {
             return HttpPage.plain(UNAVAILABLE, "most groups cannot serve clients" + counts);
         }
         return lack == null ? HttpPage.plain(OK, "ok" + counts) : HttpPage.plain(UNAVAILABLE, lack);

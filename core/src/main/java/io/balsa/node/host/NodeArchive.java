@@ -213,7 +213,7 @@ public final class NodeArchive implements Agent, AutoCloseable {
 
         @Override
         public @Nullable SnapshotFile newestSnapshot() {
-            return snapshots.latest();
+            return status.isQuarantined() ? null : snapshots.latest();
         }
 
         @Override

@@ -244,6 +244,12 @@ public final class NodeMetrics {
                 "balsa_impaired_seconds",
                 "Time for which a replica has been unable to serve, 0 if it can; on a host, the longest such time.",
                 () -> current.get().mapToLong(Impairment::durationMs).max().orElse(0) / 1e3);
+        gauge(
+                "balsa_quarantined_replicas",
+                "Replicas that answer no client, because their state differs from that of the other members. Replace them.",
+                () -> current.get()
+                        .filter(impairment -> impairment.cause() == Impairment.Cause.DIFFERENT_STATE)
+                        .count());
     }
 
     private void addRequests(final DoubleSupplier commands, final DoubleSupplier queries) {

@@ -113,6 +113,12 @@ public final class NodePages {
         if (blockedNs > PartSettings.electionTimeoutNs(config)) {
             return blockedPage(blocked, blockedNs);
         }
+        if (status.isQuarantined()) {
+            return HttpPage.plain(
+                    UNAVAILABLE,
+                    "the node is " + Impairment.Cause.DIFFERENT_STATE.text()
+                            + "; see docs/operate/failures.md#replicas-that-differ");
+        }
         if (status.get(Figure.LEADER_ID) == 0) {
             final String reason = founding.status().reason();
             return HttpPage.plain(

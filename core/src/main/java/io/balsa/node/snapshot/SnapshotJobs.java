@@ -8,6 +8,7 @@ import io.balsa.log.ReplicaLog;
 import io.balsa.snapshot.SnapshotHead;
 import io.balsa.snapshot.SnapshotReader;
 import io.balsa.snapshot.SnapshotStore;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -61,10 +62,12 @@ final class SnapshotJobs {
 
     private @Nullable SnapshotTransfer transfer;
     private boolean isActive;
+    private boolean isQuarantineReported;
     private long workedNs;
     private volatile boolean isUnderWay;
     private volatile boolean splitWantsTurn;
     private volatile boolean lacksRoom;
+    private volatile boolean isQuarantineDue;
     private volatile @Nullable Throwable failure;
     private volatile boolean isClosing;
     private volatile boolean isClosed;
@@ -128,6 +131,11 @@ final class SnapshotJobs {
         if (!isWoken.getAndSet(true) || isClosed) {
             thread.wake(this);
         }
+    }
+
+    void storeQuarantine() {
+        isQuarantineDue = true;
+        wake();
     }
 
     MemoryGauge memory() {
@@ -271,6 +279,7 @@ final class SnapshotJobs {
     }
 
     private int step() {
+        writeQuarantine();
         if (isClosing) {
             if (child == null) {
                 close();
@@ -285,6 +294,20 @@ final class SnapshotJobs {
         }
         isUnderWay = writer.hasSnapshot() || (transfer != null && transfer.isUnderWay());
         return work;
+    }
+
+    private void writeQuarantine() {
+        if (isQuarantineDue && !isClosed) {
+            isQuarantineDue = false;
+            try {
+                replica.store().storeQuarantine();
+            } catch (final IOException e) {
+                if (!isQuarantineReported) {
+                    isQuarantineReported = true;
+                    SnapshotEvents.quarantineNotStored(thread.policy.nodeId(), replica.store().quarantine().path(), e);
+                }
+            }
+        }
     }
 
     private int load() {
@@ -391,7 +414,7 @@ final class SnapshotJobs {
 
     private synchronized void closeParts() {
         try {
-            CloseHelper.closeAll(this::closeFiles, loader::onClose, writer::onClose, child);
+            CloseHelper.closeAll(this::writeQuarantine, this::closeFiles, loader::onClose, writer::onClose, child);
         } finally {
             isUnderWay = false;
             isClosed = true;

@@ -158,6 +158,10 @@ public final class PublishedStatus {
                 : new Impairment(current, TimeUnit.NANOSECONDS.toMillis(clock.nanoTime() - impairedSinceNs));
     }
 
+    public boolean isQuarantined() {
+        return cause == Impairment.Cause.DIFFERENT_STATE;
+    }
+
     /** @param newCause null if the replica can serve */
     public void onFitness(final Impairment.@Nullable Cause newCause, final long sinceNs) {
         if (newCause != cause) {

@@ -227,6 +227,9 @@ final class Simulation {
         if (isUpgrade) {
             injector.completeUpgrade();
         }
+        if (comparisons != null) {
+            comparisons.cure();
+        }
         final LivenessChecker liveness = new LivenessChecker(cluster);
         liveness.run();
         if (comparisons != null) {

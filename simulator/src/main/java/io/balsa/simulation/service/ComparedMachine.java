@@ -6,6 +6,7 @@ import io.balsa.statemachine.ResponseWriter;
 import io.balsa.statemachine.StateHash;
 import io.balsa.statemachine.StateMachine;
 import io.balsa.statemachine.StateSnapshot;
+import java.util.function.LongUnaryOperator;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
@@ -16,14 +17,30 @@ import org.jspecify.annotations.Nullable;
 public final class ComparedMachine implements StateMachine {
     private final StateMachine registers;
     private final int build;
-    private final long wrongFrom;
+    private final LongUnaryOperator error;
+    private final boolean hasQuickHash;
     private long lastIndex;
 
     /** @param wrongFrom index of the first command after which the hash is wrong */
     public ComparedMachine(final StateMachine registers, final int build, final long wrongFrom) {
+        this(registers, build, index -> index >= wrongFrom ? 1 : 0, true);
+    }
+
+    /**
+     * Creates a machine that has only a hash of the whole state.
+     *
+     * @param error returns the error of that hash after the command at an index, 0 for none
+     */
+    public ComparedMachine(final StateMachine registers, final LongUnaryOperator error) {
+        this(registers, 0, error, false);
+    }
+
+    private ComparedMachine(
+            final StateMachine registers, final int build, final LongUnaryOperator error, final boolean hasQuickHash) {
         this.registers = registers;
         this.build = build;
-        this.wrongFrom = wrongFrom;
+        this.error = error;
+        this.hasQuickHash = hasQuickHash;
     }
 
     @Override
@@ -49,12 +66,12 @@ public final class ComparedMachine implements StateMachine {
 
     @Override
     public long stateHash() {
-        return registers.stateHash();
+        return registers.stateHash() + (hasQuickHash ? 0 : error.applyAsLong(lastIndex));
     }
 
     @Override
     public long quickHash() {
-        return StateHash.mix(registers.stateHash(), lastIndex >= wrongFrom ? -1 : build);
+        return hasQuickHash ? StateHash.mix(registers.stateHash(), error.applyAsLong(lastIndex) != 0 ? -1 : build) : 0;
     }
 
     @Override

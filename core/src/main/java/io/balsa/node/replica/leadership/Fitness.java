@@ -68,8 +68,8 @@ public final class Fitness {
         toldAtNs = startNs - electionTicks * tickNs;
         checkedAtNs = startNs;
         askedAtNs = startNs;
-        isImpaired = !raft.mayVote();
-        cause = isImpaired ? Cause.REJOIN : null;
+        cause = apply.isQuarantined() ? Cause.DIFFERENT_STATE : raft.mayVote() ? null : Cause.REJOIN;
+        isImpaired = cause != null;
     }
 
     /**
@@ -120,6 +120,9 @@ public final class Fitness {
     }
 
     private @Nullable Cause find(final boolean rejectsWrites, final boolean isStuck) {
+        if (apply.isQuarantined()) {
+            return Cause.DIFFERENT_STATE;
+        }
         if (apply.hangingTicks() > stallTicks / 2
                 || apply.behindTicks() > Math.min((long) PATIENCE * electionTicks, stallTicks) / 2) {
             return Cause.SLOW_STATE_MACHINE;

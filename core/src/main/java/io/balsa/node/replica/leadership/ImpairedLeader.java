@@ -4,7 +4,7 @@ import io.balsa.consensus.Raft;
 
 /**
  * Asks another node to become leader if this leader cannot serve its clients well. There are two such cases: the node rejects writes
- * because its disk is full, or it is loading a received snapshot. For a slow state machine, see {@link ApplyLag}.
+ * because its disk is full, or it has no state to answer from. For a slow state machine, see {@link ApplyLag}.
  *
  * <p>The leader asks the voters in turn, the {@linkplain Fitness fit} ones first. A voter may notice its own full disk only as leader.
  * The leadership may return to this node while its disk is still full. The node then waits some minutes
@@ -60,11 +60,11 @@ public final class ImpairedLeader {
      * Handles a tick.
      *
      * @param isFull whether this node has rejected the last write because of its disk
-     * @param isLoading whether this node is still loading its state
+     * @param lacksState whether this node is still loading its state, or is quarantined
      * @param hasFitSuccessor whether this node leads, and another voter is known to be fit
      */
     public void tick(
-            final HandOver handOver, final boolean isFull, final boolean isLoading, final boolean hasFitSuccessor) {
+            final HandOver handOver, final boolean isFull, final boolean lacksState, final boolean hasFitSuccessor) {
         final Raft raft = handOver.raft();
         final boolean hasLostOffice = wasLeading && !raft.isLeader();
         final boolean isElected =
@@ -77,18 +77,18 @@ public final class ImpairedLeader {
             restTicks = Math.min(restTicks, electedRestTicks);
             electedRestTicks = Math.min(Math.max(2 * electedRestTicks, ticksBetween), LONG_REST * ticksBetween);
         }
-        if (!isFull && !isLoading) {
+        if (!isFull && !lacksState) {
             askedId = 0;
             restTicks = -1;
             keepTicks = firstKeepTicks;
             electedRestTicks = -1;
-        } else if (isLoading) {
+        } else if (lacksState) {
             restTicks = Math.min(restTicks, ticksBetween);
         } else if (hasLostOffice) {
             restTicks = keepTicks;
             keepTicks = Math.min(2 * keepTicks, LONG_REST * ticksBetween);
         }
-        if ((isFull || isLoading) && wasLeading && restTicks < 0) {
+        if ((isFull || lacksState) && wasLeading && restTicks < 0) {
             askedId = handOver.nextAfter(askedId == 0 ? nodeId : askedId, HandOver.ALL);
             restTicks = ticksBetween;
             if (askedId != 0) {
