@@ -123,6 +123,7 @@
  * <p>A state machine that is not deterministic makes replicas differ, and Raft cannot notice this. So all nodes compute hashes of their
  * state at the same log indexes ({@link io.balsa.apply.StateHashes}), and exchange these hashes.
  * {@code StateComparison} reports the last index at which two replicas were equal, and the first at which they differed.
+ * {@code Quarantine} takes a replica out of service if it differs from the majority.
  *
  * <h2>Stage times</h2>
  *

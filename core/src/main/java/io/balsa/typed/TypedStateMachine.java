@@ -60,7 +60,8 @@ public interface TypedStateMachine<C, Q, R> extends StateMachine {
      * <p>The node applies no command while this method runs, so the state cannot change. The node also does no other work, so this method should
      * take less than 100 ms.
      *
-     * <p>Equal states must give equal bytes, because the nodes compare a hash of these bytes.
+     * <p>Equal states must give equal bytes, because the nodes compare a hash of these bytes. A node that differs from the majority
+     * answers no client.
      */
     byte[] save();
 

@@ -124,6 +124,7 @@ class StateComparisonTest {
     @Test
     void shouldReportNothingWhenNodesRestartAndLoadSnapshots() {
         try (cluster) {
+            cluster.open();
             for (int round = 0; round < 4; round++) {
                 final int nodeId = 1 + round % SteppedCluster.SIZE;
                 cluster.stop(nodeId);
