@@ -1,7 +1,9 @@
 package io.balsa.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.balsa.backup.OfflineBackup;
 import io.balsa.client.Impairment;
 import io.balsa.client.ReadMode;
 import io.balsa.client.ResponseStatus;
@@ -18,6 +20,7 @@ import io.balsa.typed.TypedStateMachine;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
@@ -94,6 +97,15 @@ class QuarantineTest {
     }
 
     @Test
+    void shouldGiveNoOfflineBackup() {
+        quarantine(3);
+        cluster.stop(3);
+
+        assertThatThrownBy(() -> OfflineBackup.of(cluster.disk(3), List.of(Path.of("/node-3")), _ -> {}))
+                .hasMessageContaining(QuarantineMark.pathIn(Path.of("/node-3")).toString());
+    }
+
+    @Test
     void shouldServeAgainWhenItsWholeStateIsEqualAgain() {
         quarantine(3);
 
@@ -146,12 +158,23 @@ class QuarantineTest {
         cluster.await(() -> cluster.node(3).status().firstIndex()
                 > cluster.node(2).status().lastIndex() + 1);
 
+        final List<Long> toldTerms = new ArrayList<>();
+        cluster.node(3).addLeadershipListener(new LeadershipListener() {
+            @Override
+            public void onLeading(final long term) {
+                toldTerms.add(term);
+            }
+
+            @Override
+            public void onFollowing() {}
+        });
         cluster.cutOff(2, false);
         cluster.cutOff(1, true);
         cluster.await(() -> isLeader(3));
         run(3);
         assertThat(cluster.queryLocally(3)).isEqualTo(ResponseStatus.NOT_LEADER);
         assertThat(machines[2].count).isLessThan(machines[1].count);
+        assertThat(toldTerms).isEmpty();
 
         cluster.cutOff(1, false);
         cluster.await(() -> machines[2].count == machines[1].count && !isLeader(3));

@@ -3,11 +3,14 @@ package io.balsa.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.balsa.backup.GroupBackups;
 import io.balsa.client.ClientConfig;
 import io.balsa.client.ClientException;
+import io.balsa.client.ClusterChange;
 import io.balsa.client.GroupClient;
 import io.balsa.client.Impairment;
-import io.balsa.backup.GroupBackups;
+import io.balsa.client.IndeterminateOutcomeException;
+import io.balsa.codec.sbe.client.ClusterOperation;
 import io.balsa.node.PurseMachine.Kind;
 import io.balsa.testing.Slow;
 import io.balsa.testing.Spin;
@@ -71,6 +74,18 @@ class QuarantinedGroupTest extends SplittingHosts {
 
         Spin.until(() -> isQuarantined(1));
         assertThat(coins(0) + coins(1)).isEqualTo(100);
+    }
+
+    @Test
+    void shouldTellTheCallerOfATransferTheLeadersReason() {
+        assertThat(coins(0)).isEqualTo(100);
+        final ClientConfig config =
+                ClientConfig.builder().members(hosts.clientAddresses()).group(0).build();
+
+        assertThatThrownBy(() -> ClusterChange.send(config, ClusterOperation.LEAD, wrongId))
+                .isInstanceOf(IndeterminateOutcomeException.class)
+                .hasMessageStartingWith("leadership transfer to node " + wrongId)
+                .hasMessageContaining("reason=the target");
     }
 
     @Test

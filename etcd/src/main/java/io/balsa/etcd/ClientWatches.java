@@ -101,10 +101,11 @@ final class ClientWatches implements AutoCloseable {
     void tick() {
         final boolean isMember =
                 node.status().membership().contains(node.config().nodeId());
+        final boolean isQuarantined = RebuiltState.isQuarantined(node.status());
         int requests = 0;
         for (final Handle handle : open) {
-            if (!isMember) {
-                handle.refuse(NO_MEMBER);
+            if (!isMember || isQuarantined) {
+                handle.refuse(isMember ? RebuiltState.QUARANTINED : NO_MEMBER);
             } else if (handle.gate.isAllowed()) {
                 handle.resumeIfHeld();
                 if (requests < MAX_REQUESTS_PER_TICK && handle.extendToken()) {

@@ -1,5 +1,6 @@
 package io.balsa.etcd;
 
+import io.balsa.client.Impairment;
 import io.balsa.etcd.call.Status;
 import io.balsa.node.NodeStatus;
 import java.util.concurrent.CompletableFuture;
@@ -20,6 +21,10 @@ final class RebuiltState {
     private static final Executor SOON =
             CompletableFuture.delayedExecutor(POLL_MS, TimeUnit.MILLISECONDS, Runnable::run);
 
+    /** Ends the calls of a node whose state differs from that of the others. */
+    static final Status QUARANTINED = Status.UNAVAILABLE.withDescription(
+            "balsa: this node is " + Impairment.Cause.DIFFERENT_STATE.text() + "; use another endpoint");
+
     private final NodeStatus status;
     private final StoreAccess store;
 
@@ -28,8 +33,15 @@ final class RebuiltState {
         this.store = store;
     }
 
+    static boolean isQuarantined(final NodeStatus status) {
+        return status.impairment() instanceof Impairment found && found.cause() == Impairment.Cause.DIFFERENT_STATE;
+    }
+
     /** Completes when the state is rebuilt, or fails with a status on which clients try another node. */
     CompletableFuture<?> await() {
+        if (isQuarantined(status)) {
+            return CompletableFuture.failedFuture(QUARANTINED.asRuntimeException());
+        }
         if (status.isRebuilt()) {
             return CompletableFuture.completedFuture(null);
         }

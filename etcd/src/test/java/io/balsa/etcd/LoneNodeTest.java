@@ -1,9 +1,12 @@
 package io.balsa.etcd;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import io.balsa.etcd.ApiClient.Call;
+import io.balsa.node.RaftNode;
+import io.balsa.node.replica.Replica;
 import io.balsa.testing.Spin;
 import io.balsa.testing.Thorough;
 import io.etcd.jetcd.api.LeaseGrpc;
@@ -22,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.platform.commons.support.ReflectionSupport;
 
 /** What the clients of a node see while it has no majority. */
 @Thorough
@@ -75,6 +79,28 @@ class LoneNodeTest {
             Spin.until(() -> node.node().status().leaderId() == 0);
             assertThat(node.post("kv/range", RANGE)).contains("\"mod_revision\":\"22\"");
             assertThat(node.post("maintenance/status", "{}")).contains("\"revision\":\"22\"");
+        }
+    }
+
+    @Test
+    void shouldSendItsClientsElsewhereInQuarantine() {
+        final List<GatewayNode> nodes = GatewayNode.cluster(folder, 3);
+        try (GatewayNode node = nodes.getFirst();
+                GatewayNode other = nodes.get(1);
+                GatewayNode _ = nodes.get(2);
+                ApiClient client = new ApiClient(node.port())) {
+            final Iterator<WatchResponse> answers = client.answers(WatchGrpc.getWatchMethod(), WATCH, 60_000);
+            assertThat(answers.next().getCreated()).isTrue();
+
+            final Replica replica = (Replica) ReflectionSupport.invokeMethod(
+                    ReflectionSupport.findMethod(RaftNode.class, "replica").orElseThrow(), node.node());
+            replica.local().store().quarantine().set(1);
+            replica.schedule().wakeUp();
+
+            assertThatThrownBy(() -> answers.forEachRemaining(_ -> {})).hasMessageContaining("is quarantined");
+            assertThat(node.post("maintenance/status", "{}")).contains("is quarantined");
+            assertThat(node.get("/health")).contains("ALARM CORRUPT");
+            Spin.until(() -> other.post("kv/put", "{'key':'a2V5'}").startsWith("200"));
         }
     }
 
