@@ -31,6 +31,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
@@ -153,6 +154,25 @@ class SessionEventsTest {
 
         sessions.close(1);
         events.end(1);
+        eventSender.run(new WorkLimit(9));
+
+        assertThat(eventSender.requestCount()).isZero();
+    }
+
+    @Test
+    void shouldRefuseAWaitingClientWhenAQuarantineBegins() {
+        final SessionTable sessions = new SessionTable(0);
+        final SessionEvents events = new SessionEvents(
+                sessions, new MachineCalls(new JournalMachine(), new CallScratch(1), new ApplyProgress()));
+        final AtomicBoolean isQuarantined = new AtomicBoolean();
+        final EventSender eventSender = new EventSender(sessions, events, new EgressRing(4096), 100, isQuarantined::get);
+        sessions.open(1, 1, 1, 0);
+        eventSender.ask(CONNECTION, 1, 1, 0);
+        eventSender.run(new WorkLimit(9));
+        assertThat(eventSender.requestCount()).isEqualTo(1);
+
+        isQuarantined.set(true);
+        eventSender.reviewRequests();
         eventSender.run(new WorkLimit(9));
 
         assertThat(eventSender.requestCount()).isZero();

@@ -180,6 +180,12 @@ public final class Quarantine {
         if (!isOutOfService()) {
             rollCall = new CountPoll(index, index);
             isAskDue = true;
+            log(
+                    Level.WARNING,
+                    "node {0} differs from a majority, and serves no client until the other voters have answered:"
+                            + " index={1}",
+                    nodeId(),
+                    index);
         }
     }
 
