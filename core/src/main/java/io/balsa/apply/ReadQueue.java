@@ -35,7 +35,7 @@ public final class ReadQueue {
     /** Reason for the rejection of a local query. */
     public static final String TOO_OLD =
             "the state of this node may be older than the query allows: the node either cannot reach the"
-                    + " leader, or is loading a snapshot; ask another node, or allow an older state";
+                    + " leader, or is loading a snapshot; ask another node, or wait for a leader";
 
     /** A queue gets a ring of this length, or room for one query, even if other groups have exhausted the pool. */
     private static final int GUARANTEED_BYTES = 1024;

@@ -1,10 +1,9 @@
 package io.balsa.archive;
 
 import io.balsa.archive.ArchiveSpan.Base;
+import io.balsa.codec.ClockLag;
 import io.balsa.codec.EntryFrame;
 import io.balsa.codec.EntryType;
-import io.balsa.codec.sbe.entry.MessageHeaderDecoder;
-import io.balsa.codec.sbe.entry.TimeEntryDecoder;
 import io.balsa.log.EntryConsumer;
 import io.balsa.snapshot.SnapshotFile;
 import java.util.ArrayDeque;
@@ -26,8 +25,6 @@ final class SpanFinder implements EntryConsumer {
     private final Deque<SnapshotFile> snapshots;
     private final Consumer<String> problems;
     private final List<ArchiveSpan> spans = new ArrayList<>();
-    private final MessageHeaderDecoder header = new MessageHeaderDecoder();
-    private final TimeEntryDecoder time = new TimeEntryDecoder();
 
     /** The bases of the current span. A base is a starting point for replaying entries: a snapshot or the empty state. */
     private final List<Base> bases = new ArrayList<>();
@@ -81,9 +78,9 @@ final class SpanFinder implements EntryConsumer {
         lastIndex = index;
         lastTerm = term;
         if (type == EntryType.TIME) {
-            time.wrapAndApplyHeader(buffer, frameOffset + EntryFrame.HEADER_LENGTH, header);
+            final long timeMs = ClockLag.timeOfDayMs(buffer, frameOffset + EntryFrame.HEADER_LENGTH, payloadLength);
             firstClockIndex = clockMs == 0 ? index : firstClockIndex;
-            clockMs = Math.max(clockMs, time.timeMs());
+            clockMs = Math.max(clockMs, timeMs);
             firstClockMs = Math.min(firstClockMs, clockMs);
         }
         while (nextSnapshotIndex() == index) {

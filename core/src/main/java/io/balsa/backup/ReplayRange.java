@@ -1,9 +1,8 @@
 package io.balsa.backup;
 
+import io.balsa.codec.ClockLag;
 import io.balsa.codec.EntryFrame;
 import io.balsa.codec.EntryType;
-import io.balsa.codec.sbe.entry.MessageHeaderDecoder;
-import io.balsa.codec.sbe.entry.TimeEntryDecoder;
 import io.balsa.log.EntryConsumer;
 import io.balsa.node.restore.LogReplay;
 import org.agrona.DirectBuffer;
@@ -16,12 +15,10 @@ final class ReplayRange implements EntryConsumer {
     private final LogReplay replay;
     private final long lastIndex;
     private final long lastMs;
-    private final MessageHeaderDecoder header = new MessageHeaderDecoder();
-    private final TimeEntryDecoder time = new TimeEntryDecoder();
     /** Whether the next entry is after the time limit. */
     private boolean isEnded;
 
-    /** @param lastMs the range ends before the first entry that sets the cluster's clock to a time after this value */
+    /** @param lastMs the range ends before the first time entry that the leader wrote after this time of day */
     ReplayRange(final LogReplay replay, final long lastIndex, final long lastMs) {
         this.replay = replay;
         this.lastIndex = lastIndex;
@@ -40,8 +37,7 @@ final class ReplayRange implements EntryConsumer {
             return;
         }
         if (type == EntryType.TIME) {
-            time.wrapAndApplyHeader(buffer, frameOffset + EntryFrame.HEADER_LENGTH, header);
-            isEnded = time.timeMs() > lastMs;
+            isEnded = ClockLag.timeOfDayMs(buffer, frameOffset + EntryFrame.HEADER_LENGTH, payloadLength) > lastMs;
         }
         if (!isEnded) {
             replay.onEntry(index, term, type, buffer, frameOffset, payloadLength);

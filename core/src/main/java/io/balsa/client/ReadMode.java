@@ -15,7 +15,7 @@ import java.time.Duration;
  *       <td>a majority of the members, and their clocks</td></tr>
  *   <tr><td>{@link #localWithin}</td><td>every command that was answered more than a given time ago</td>
  *       <td>a round of messages from time to time</td><td>contact with a majority within the given time</td></tr>
- *   <tr><td>{@link #LOCAL}</td><td>what the node has applied</td><td>none</td><td>the node</td></tr>
+ *   <tr><td>{@link #LOCAL}</td><td>what the node has applied</td><td>none</td><td>the node, once it has caught up after its start</td></tr>
  * </table>
  *
  * <p>Threading: immutable.
@@ -40,8 +40,9 @@ public final class ReadMode {
     public static final ReadMode LEASE = new ReadMode(-1);
 
     /**
-     * The node answers at once with what it has applied, even if there is no leader. There is no limit for the age of the answer. After a
-     * restart, the node may even return an older state than before.
+     * The node answers at once with what it has applied, even if there is no leader. There is no limit for the age of the answer. But a node
+     * never returns an older state than before: after its start, it must first catch up with a leader. If there is no leader until then,
+     * the result is {@link ResponseStatus#TOO_OLD}.
      */
     public static final ReadMode LOCAL = new ReadMode(ANY_AGE);
 

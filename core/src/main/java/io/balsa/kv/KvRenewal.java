@@ -15,6 +15,8 @@ public final class KvRenewal implements AutoCloseable {
     /** The lease is renewed this many times within its time to live, so it survives one failed renewal. */
     private static final int SHARE = 3;
 
+    private static final long MOST_RETRY_NS = TimeUnit.SECONDS.toNanos(1);
+
     private final KvClient client;
     private final long leaseId;
     private final long ttlNs;
@@ -45,12 +47,22 @@ public final class KvRenewal implements AutoCloseable {
 
     private void run() {
         try {
-            while (!closed.await(ttlNs / SHARE, TimeUnit.NANOSECONDS) && !isRefused) {
+            while (!closed.await(pauseNs(ttlNs, System.nanoTime() - renewedNs), TimeUnit.NANOSECONDS) && !isRefused) {
                 renew();
             }
         } catch (final InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    /**
+     * Returns the time until the next renewal. A slow or failed renewal has used up time of the lease, so the next one follows soon.
+     *
+     * @param ageNs time since the last successful renewal was sent
+     */
+    static long pauseNs(final long ttlNs, final long ageNs) {
+        final long intervalNs = ttlNs / SHARE;
+        return Math.max(intervalNs - ageNs, Math.min(intervalNs / SHARE, MOST_RETRY_NS));
     }
 
     private void renew() {

@@ -30,6 +30,8 @@ public interface TimedStateMachine extends StateMachine {
      * jumps only if the cluster was unavailable, or by at least 1.5 seconds if the leader's time of day is set forward. The timers must not
      * cause endless work, or the nodes would fall further and further behind.
      *
+     * <p>The clock also stands still while commands wait for unusually long. It later makes up for that with a jump of at least 1.5 seconds.
+     *
      * @hidden only the key-value store uses it
      */
     default boolean needsSteadyClock() {

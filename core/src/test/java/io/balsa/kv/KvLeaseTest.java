@@ -72,10 +72,10 @@ class KvLeaseTest {
         assertThat(client.leases()).containsExactly(new KvLease(lease, TTL_MS, TTL_MS, List.of()));
     }
 
-    /** The renewal of the other lease would wait behind the deletes. Older releases do not extend it, and all replicas must agree. */
+    /** The renewal of the other lease would wait behind the deletes. Only some versions estimate that wait, and all replicas must agree. */
     @Thorough
     @ParameterizedTest
-    @CsvSource({"6, 99989, 0", "6, 99990, 500", "5, 99990, 0"})
+    @CsvSource({"6, 99989, 0", "6, 99990, 500", "5, 99990, 0", "9, 99990, 0"})
     void shouldExtendTheOtherLeasesWhenVeryManyKeysExpire(final int version, final int keys, final int extensionMs) {
         kv.raiseVersion(version);
         client.grantLease(Duration.ofMillis(TTL_MS));

@@ -35,6 +35,15 @@ class KvRenewalTest {
         }
     }
 
+    @Test
+    void shouldNotPauseForLongAfterASlowOrFailedRenewal() {
+        assertThat(KvRenewal.pauseNs(900, 0)).isEqualTo(300);
+        assertThat(KvRenewal.pauseNs(900, 120)).isEqualTo(180);
+        assertThat(KvRenewal.pauseNs(900, 600)).isEqualTo(100);
+        assertThat(KvRenewal.pauseNs(Duration.ofHours(1).toNanos(), Long.MAX_VALUE))
+                .isEqualTo(Duration.ofSeconds(1).toNanos());
+    }
+
     private static byte[] response(final KvStatus status) {
         final byte[] response = new byte[KvLeaseLayout.BODY + 2 * Long.BYTES];
         final UnsafeBuffer buffer = new UnsafeBuffer(response);

@@ -27,6 +27,9 @@ import org.jspecify.annotations.Nullable;
  * by the time since the previous pulse. This extension is called <em>lost time</em>. The extension also prevents leases from ending early
  * if a new leader's clock is ahead of the old leader's clock.
  *
+ * <p>Leases are also paused while the leader lets commands wait, because its clock then stands still; see
+ * {@link io.balsa.statemachine.TimedStateMachine#needsSteadyClock}.
+ *
  * <p>There may be very many leases, so the pulse only updates the total lost time. When the timer of a lease expires, the lease is extended
  * by the time that was lost since its last renewal.
  *
@@ -61,7 +64,7 @@ public final class KvLeases {
     private static final UnsafeBuffer TERM = new UnsafeBuffer("leader".getBytes(US_ASCII));
     /**
      * Key in the store's system map, from {@link KvRequestLayout#LEASE_WORK_SINCE}. Its version field is 1 plus the number of leases and keys
-     * that timers have deleted since the last pulse.
+     * that timers have deleted since the last pulse. From {@link KvRequestLayout#MEASURED_WAITS_SINCE}, it is 0.
      */
     private static final UnsafeBuffer WORK = new UnsafeBuffer("expired".getBytes(US_ASCII));
     /** The speed of deleting that a slow machine reaches. The real speed differs between replicas, so it must not change the state. */
@@ -163,8 +166,10 @@ public final class KvLeases {
         if (command.version() >= KvRequestLayout.LEASE_TERMS_SINCE && (hasStopped || stored(TERM) == 0)) {
             store(TERM, command.term());
         }
-        if (command.version() >= KvRequestLayout.LEASE_WORK_SINCE && stored(WORK) == 0) {
-            store(WORK, 1);
+        final boolean estimatesWork = command.version() >= KvRequestLayout.LEASE_WORK_SINCE
+                && command.version() < KvRequestLayout.MEASURED_WAITS_SINCE;
+        if (estimatesWork != (stored(WORK) != 0)) {
+            store(WORK, estimatesWork ? 1 : 0);
         }
     }
 
@@ -193,7 +198,7 @@ public final class KvLeases {
         }
     }
 
-    /** Renewals wait while timers delete very many leases or keys. So that time is lost for the other leases. */
+    /** Renewals wait while timers delete very many leases or keys. Old command versions estimate that time. */
     private void makeUpForWork() {
         final long deletes = stored(WORK) - 1;
         if (deletes >= LATE_MS * DELETES_PER_MS) {

@@ -79,6 +79,8 @@ public final class KvRequestLayout {
     public static final int CONCEALED_SINCE = 7;
     /** First command version with {@link #trimsHistory}. */
     public static final int TRIMS_SINCE = 8;
+    /** First command version without the extension of {@link #LEASE_WORK_SINCE}. The leader's clock stands still while commands wait. */
+    public static final int MEASURED_WAITS_SINCE = 9;
     /** First command version in which only the role root may compact, and {@link #REFUSED} can say that the sender is no administrator. */
     public static final int ADMINISTRATORS_SINCE = 9;
     /** First command version in which a sorted read in a command does not start again if its key to continue after is missing. */

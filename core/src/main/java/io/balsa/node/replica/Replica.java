@@ -13,7 +13,7 @@ import io.balsa.node.replica.peers.Features;
 import io.balsa.node.replica.peers.PeerReports;
 import io.balsa.node.replica.requests.ClientRequests;
 import io.balsa.node.replica.requests.CommandGate;
-import io.balsa.node.replica.requests.Rebuild;
+import io.balsa.node.replica.requests.LeaderClock;
 import io.balsa.node.replica.turn.Agenda;
 import io.balsa.node.replica.turn.Schedule;
 import io.balsa.node.replica.turn.Topic;
@@ -42,6 +42,7 @@ public final class Replica {
     private final Agenda agenda;
     private final CorePace core;
     private final ClientRequests requests;
+    private final LeaderClock clock;
     private final StateWork state;
     private final StatusWriter statusWriter;
     private final StageRecorder stageTimes;
@@ -73,6 +74,7 @@ public final class Replica {
         agenda = built.agenda;
         core = built.core;
         requests = built.requests;
+        clock = built.clock;
         state = built.state;
         statusWriter = built.statusWriter;
         log = built.log;
@@ -85,7 +87,6 @@ public final class Replica {
         features = built.features;
         reports = built.reports;
         counters = built.counters;
-        agenda.add(Topic.REBUILD, new Rebuild(raft.status(), state.agent(), built.seat.status()));
     }
 
     // ---- Inputs
@@ -151,7 +152,11 @@ public final class Replica {
                 || agenda.isMarked(Topic.TIMERS)
                 || agenda.isMarked(Topic.HEALTH)) {
             final long lastIndex = raft.lastIndex();
-            work += requests.startCycle(nowNs) + (batch == null ? 0 : batch.applyAsInt(requests));
+            work += requests.startCycle(nowNs);
+            final long earlierIndex = raft.lastIndex();
+            final int takenCount = batch == null ? 0 : batch.applyAsInt(requests);
+            clock.onRequests(earlierIndex, takenCount > 0, requests.gate().isHolding());
+            work += takenCount;
             stageTimes.begin(lastIndex + 1, raft.lastIndex(), nowNs);
         }
         if (agenda.hasNews()) {

@@ -12,7 +12,7 @@ import org.agrona.concurrent.NanoClock;
  */
 final class SteadyClock {
     /** The key-value store notices a jump of this length at any moment between two pulses of its leases. */
-    private static final long LEAST_JUMP_MS = 1_500;
+    static final long LEAST_JUMP_MS = 1_500;
 
     /** On some systems, the time of day advances in steps of 16 ms. */
     private static final long TOLERANCE_MS = 20;
@@ -28,11 +28,14 @@ final class SteadyClock {
         this.monotonic = monotonic;
     }
 
-    /** @param reachedMs time that the cluster has already reached; the result is never earlier */
-    long timeMs(final long reachedMs) {
+    /**
+     * @param reachedMs time that the cluster has already reached; the result is never earlier
+     * @param lagMs how far this clock must be behind the time of day, see {@link CommandWaits}
+     */
+    long timeMs(final long reachedMs, final long lagMs) {
         // The measured span encloses both readings of the time of day, so a pause of this thread is no jump.
         final long beforeNs = monotonic.nanoTime();
-        final long machineMs = machineTimeMs.getAsLong();
+        final long machineMs = machineTimeMs.getAsLong() - lagMs;
         final long passedMs = TimeUnit.NANOSECONDS.toMillis(monotonic.nanoTime() - readNs);
         readNs = beforeNs;
 

@@ -41,7 +41,7 @@ class StateProofTest {
             log.append(1, 1, EntryType.NO_OP, EMPTY, 0, 0);
             log.force();
             final ApplyAgent apply = applierOf(log);
-            final StateProof proof = new StateProof(() -> 0, follower, connected, apply, new LeaseLimits(0, 1));
+            final StateProof proof = new StateProof(() -> 0, follower, connected, apply, new LeaseLimits(0, 1), null);
             follower.onHeartbeat(2, 1, 0, 0);
             assertThat(proof.covers(apply.state(), MAX_AGE_NS, EMPTY, 0, 0)).isFalse();
 

@@ -21,20 +21,20 @@ class SteadyClockTest {
 
     @Test
     void shouldLengthenAShortJumpAndReturnToTheTimeOfDay() {
-        assertThat(clock.timeMs(9_900)).isEqualTo(10_000);
+        assertThat(clock.timeMs(9_900, 0)).isEqualTo(10_000);
         shiftMs += 100;
-        assertThat(clock.timeMs(0)).isEqualTo(11_500);
+        assertThat(clock.timeMs(0, 0)).isEqualTo(11_500);
         passedMs += 15_000;
-        assertThat(clock.timeMs(0)).isEqualTo(25_100);
+        assertThat(clock.timeMs(0, 0)).isEqualTo(25_100);
     }
 
     @Test
     void shouldTakeNeitherAPauseNorACoarseClockForAJump() {
         pauseAfterMs = 300;
-        assertThat(clock.timeMs(0)).isEqualTo(10_000);
+        assertThat(clock.timeMs(0, 0)).isEqualTo(10_000);
         pauseAfterMs = 0;
         pauseBeforeMs = 300;
         shiftMs += 16;
-        assertThat(clock.timeMs(0)).isEqualTo(10_616);
+        assertThat(clock.timeMs(0, 0)).isEqualTo(10_616);
     }
 }
