@@ -72,11 +72,6 @@ public final class KvTxn implements KvOperation {
         return isThen ? operations : otherwise;
     }
 
-    /** Returns a transaction with the same conditions, and no operations. */
-    KvTxn withoutOperations() {
-        return create().when(conditions.toArray(KvCompare[]::new));
-    }
-
     @Override
     public int length() {
         return KvItemLayout.HEADER_LENGTH + blockLength();

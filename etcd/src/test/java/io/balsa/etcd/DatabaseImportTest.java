@@ -25,6 +25,7 @@ import io.balsa.kv.tools.data.StoreBackup;
 import io.balsa.log.directory.DataDirectory;
 import io.balsa.log.format.LogConfig;
 import io.balsa.testing.Slow;
+import io.balsa.testing.Spin;
 import io.balsa.testing.Thorough;
 import io.etcd.jetcd.api.CompactionRequest;
 import io.etcd.jetcd.api.Event;
@@ -51,6 +52,7 @@ import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -219,6 +221,16 @@ final class DatabaseImportTest {
         }
     }
 
+    @Test
+    void shouldContinueAboveTheRevisionsOfEtcd() throws Exception {
+        assertThat(restore(exportWithRoot(null), folder.resolve("new"), "--nodes=1")).isZero();
+        Files.move(folder.resolve("new/node-1/data"), folder.resolve("node-1"));
+
+        try (GatewayNode node = GatewayNode.start(folder)) {
+            Spin.until(() -> node.store().compactedRevision() > 1_000_000_000_000_000L);
+        }
+    }
+
     private static String login(final GatewayNode node, final String user, final String password) {
         return node.post("auth/authenticate", "{'name':'" + user + "','password':'" + password + "'}");
     }
@@ -365,10 +377,15 @@ final class DatabaseImportTest {
     }
 
     private int restore(final Path file, final Path to) {
+        return restore(file, to, "--nodes=1", "--keep-revisions");
+    }
+
+    private int restore(final Path file, final Path to, final String... options) {
+        final Stream<String> words = Stream.of("restore", file.toString(), "--to=" + to, "--cluster-id=1");
         errors.getBuffer().setLength(0);
         return StoreBackup.commandLine(new PrintStream(OutputStream.nullOutputStream(), false, UTF_8))
                 .setErr(new PrintWriter(errors))
-                .execute("restore", file.toString(), "--to=" + to, "--cluster-id=1", "--nodes=1", "--keep-revisions");
+                .execute(Stream.concat(words, Stream.of(options)).toArray(String[]::new));
     }
 
     private EtcdProcess etcd(final String name) throws IOException {

@@ -414,6 +414,33 @@ class StoreCommandsTest {
         }
     }
 
+    @Test
+    void shouldPrintOneMomentWhenAKeyIsRenamedDuringAScan() {
+        try (InProcessNodes nodes = new InProcessNodes(folder, 11, 1);
+                KvClient client = nodes.connect()) {
+            addresses = nodes.clientAddresses();
+            for (int i = 0; i < 20; i++) {
+                client.put("m" + i, "v".repeat(10_000));
+            }
+            client.put("z-job", "");
+            final ByteArrayOutputStream output = new ByteArrayOutputStream() {
+                @Override
+                public synchronized void write(final byte[] bytes, final int offset, final int length) {
+                    if (size() == 0) {
+                        assertThat(txn("delete z-job put a-job x")).startsWith("0 ");
+                    }
+                    super.write(bytes, offset, length);
+                }
+            };
+
+            assertThat(run(new PrintStream(output, true, UTF_8), "scan")).isZero();
+
+            assertThat(client.get("a-job")).isNotNull();
+            assertThat(output.toString(UTF_8).lines().filter(line -> line.contains("-job")))
+                    .containsExactly("z-job\t");
+        }
+    }
+
     private String txn(final String words) {
         return run("txn", words.split(" ", -1));
     }
