@@ -27,6 +27,7 @@ import io.balsa.node.settings.PartSettings;
 import io.balsa.statemachine.StateMachine;
 import io.balsa.statemachine.StateMemory;
 import io.balsa.tls.TlsConfig;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.channels.spi.SelectorProvider;
 import java.security.SecureRandom;
@@ -152,6 +153,11 @@ class MachineEnvironment implements Environment {
         return sockets;
     }
 
+    /** @throws IllegalArgumentException if the ports must not open */
+    InetAddress listenAddress(final NodeConfig config) {
+        return ListenAddress.of(config);
+    }
+
     @Override
     public Transport openTransport(
             final NodeConfig config,
@@ -162,7 +168,7 @@ class MachineEnvironment implements Environment {
         final List<PeerAddress> peers =
                 config.members().stream().map(MemberSettings::peerAddress).toList();
         final InetSocketAddress address =
-                new InetSocketAddress(ListenAddress.of(config), config.listening().peerPort());
+                new InetSocketAddress(listenAddress(config), config.listening().peerPort());
         config.tls().checkNode(config.clusterId(), config.nodeId());
         return new TcpTransport(
                 sockets.selector(),
@@ -198,7 +204,7 @@ class MachineEnvironment implements Environment {
         }
         try {
             return new MonitoringPort(
-                    new InetSocketAddress(ListenAddress.of(config), port),
+                    new InetSocketAddress(listenAddress(config), port),
                     "balsa-monitoring-" + config.nodeId(),
                     pages,
                     e -> NodeEvents.notMonitored(config.nodeId(), e));
@@ -216,7 +222,7 @@ class MachineEnvironment implements Environment {
 
     private static GatewayConfig gatewayConfig(final NodeConfig config, final long gatewayId) {
         final GatewayConfig.Builder builder = GatewayConfig.builder(
-                        new InetSocketAddress(ListenAddress.of(config), config.listening().clientPort()),
+                        new InetSocketAddress(listenAddress(config), config.listening().clientPort()),
                         config.clusterId(),
                         config.nodeId(),
                         gatewayId)
