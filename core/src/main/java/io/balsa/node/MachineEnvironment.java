@@ -220,7 +220,7 @@ class MachineEnvironment implements Environment {
         sockets.close();
     }
 
-    private static GatewayConfig gatewayConfig(final NodeConfig config, final long gatewayId) {
+    private GatewayConfig gatewayConfig(final NodeConfig config, final long gatewayId) {
         final GatewayConfig.Builder builder = GatewayConfig.builder(
                         new InetSocketAddress(listenAddress(config), config.listening().clientPort()),
                         config.clusterId(),
