@@ -1,5 +1,6 @@
 package io.balsa.upgrade;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -43,6 +44,20 @@ class NodeSamplesTest {
         Samples.unpack(release + "-store", folder);
         try (SampleMembers members = new SampleMembers(3)) {
             openWhole(members);
+        }
+    }
+
+    @Test
+    void shouldKeepTheNumbersThatARestoreHasRaised() throws IOException {
+        Samples.unpack("3cb9d6e-store", folder);
+        try (SampleMembers members = new SampleMembers(3);
+                KvClient client = KvClient.open(members.client().build())) {
+            openWhole(members);
+            final List<String> versions = new ArrayList<>();
+
+            client.scanAll("key/".getBytes(UTF_8), 0, true, entry -> versions.add(entry.keyText() + "\t" + entry.version()));
+
+            assertThat(versions).isEqualTo(Files.readAllLines(folder.resolve("versions.txt")));
         }
     }
 
