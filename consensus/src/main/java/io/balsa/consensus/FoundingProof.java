@@ -1,14 +1,12 @@
 package io.balsa.consensus;
 
 import io.balsa.consensus.membership.Membership;
-import java.util.List;
-import java.util.stream.IntStream;
 
 /**
  * Lets a new log begin only when all first members have answered, and are empty.
  *
  * <p>A node without data may be new, or may have lost its disk. A silent member may have the data. So such a node neither campaigns nor votes
- * for another empty node before it has seen that proof itself. A majority of such witnesses cannot overlook a committed entry: one of them
+ * for another empty node before it has seen that proof itself. A majority of nodes with the proof cannot overlook a committed entry: one of them
  * had the entry, and has seen since its loss that all other members lack it, too.
  *
  * <p>The proof lasts as long as the process, so a member may fail during the first election. A candidate with data needs no proof. So a node
@@ -68,18 +66,24 @@ public final class FoundingProof {
     public Verdict check() {
         final Verdict verdict = judge(
                 !lostEntries.mayVoteFor(0) || state.origins().hasAnyPeerLog(),
-                !isProven && !silentIds().isEmpty(),
+                !isProven && isAnySilent(),
                 lacksOrder);
         isProven = verdict == Verdict.PROVEN;
         return verdict;
     }
 
-    /** Returns the first members that have not reported on their current connection. */
-    public List<Integer> silentIds() {
-        return IntStream.of(firstMembers.voters())
-                .filter(id -> id != state.nodeId() && !state.origins().hasReported(id))
-                .boxed()
-                .toList();
+    /** Returns whether a member has not reported on its current connection. */
+    public boolean isSilent(final int memberId) {
+        return memberId != state.nodeId() && !state.origins().hasReported(memberId);
+    }
+
+    private boolean isAnySilent() {
+        for (int slot = 0; slot < firstMembers.memberCount(); slot++) {
+            if (isSilent(firstMembers.memberAt(slot))) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Returns whether this node must not campaign. */

@@ -39,7 +39,7 @@ class FoundingProofTest {
         assertThat(campaigns()).isFalse();
         assertThat(votesFor(2, 0)).isFalse();
         assertThat(raft.term()).isZero();
-        assertThat(proof.silentIds()).containsExactly(3);
+        assertThat(proof.check()).isEqualTo(Verdict.MEMBERS_SILENT);
 
         raft.origins().onReport(3, OriginReport.NONE);
         assertThat(campaigns()).isTrue();

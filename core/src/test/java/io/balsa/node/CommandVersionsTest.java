@@ -150,6 +150,8 @@ class CommandVersionsTest {
             cluster.stop(3);
             restart(1, 1, UNCHANGED);
             restart(2, 1, UNCHANGED);
+            SteppedNode.hearOfEmptyMembers(cluster.node(1));
+            SteppedNode.hearOfEmptyMembers(cluster.node(2));
 
             cluster.open();
 

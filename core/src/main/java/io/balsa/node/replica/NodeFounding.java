@@ -3,6 +3,7 @@ package io.balsa.node.replica;
 import io.balsa.consensus.FoundingProof;
 import io.balsa.consensus.Raft;
 import io.balsa.node.replica.turn.Part;
+import java.util.stream.IntStream;
 
 /**
  * Connects the {@link FoundingProof} in the core of a node with its {@link Founding}.
@@ -37,7 +38,9 @@ final class NodeFounding implements Part {
         if (proof.isEmpty() && raft.leaderId() == 0) {
             // Any other node waits until it is added.
             if (isFirstMember) {
-                founding.onVerdict(proof.check(), proof.silentIds());
+                final IntStream silentIds =
+                        IntStream.of(raft.membership().voters()).filter(proof::isSilent);
+                founding.onVerdict(proof.check(), silentIds.boxed().toList());
             }
         } else if (!raft.isLeader() || raft.commitIndex() > 0) {
             // An order is not stored, so the founding of a leader counts only with its first commit.
