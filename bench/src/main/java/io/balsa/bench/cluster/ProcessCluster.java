@@ -1,6 +1,8 @@
 package io.balsa.bench.cluster;
 
 import io.balsa.client.ClientConfig;
+import io.balsa.client.ClientException;
+import io.balsa.client.ClusterInit;
 import io.balsa.client.StatusReport;
 import io.balsa.disk.FileDisk;
 import io.balsa.kv.KvServer;
@@ -344,8 +346,21 @@ public final class ProcessCluster implements BenchCluster {
                                     isLedByFirst() ? "node 1 does not become leader" : "the slow follower stays leader")
                             + "; see the logs in " + logs);
                 }
+                if (members.size() == 1 && !processes.isLocal()) {
+                    orderFounding();
+                }
                 ClusterWatch.pause();
             }
+        }
+    }
+
+    /** A single node beyond loopback waits for this order. */
+    private void orderFounding() {
+        try {
+            new ClusterInit(clientConfig().requestTimeout(Duration.ofSeconds(1)).build()).run(reason -> {});
+        } catch (final ClientException e) {
+            // The node may still be starting. The caller tries again, and reports a node that has ended.
+            return;
         }
     }
 
