@@ -176,7 +176,7 @@ final class JoinCommand implements Callable<Integer> {
                     + "; add a node to it with: cluster add, or use another folder with --dir");
         }
         final Properties settings = givenSettings();
-        final NodeConfig given = preliminary(settings, "localhost:1:2");
+        final NodeConfig given = ServerProgram.configOf(preliminary(settings, "localhost:1:2"));
         final TlsConfig tls = given.tls();
         if (tls.mode() != TlsMode.OFF && nodeId == 0) {
             throw new IllegalArgumentException(
@@ -187,7 +187,7 @@ final class JoinCommand implements Callable<Integer> {
         final @Nullable String chosen = settings.getProperty("advertise");
         final String address = address(chosen, seed);
         settings.setProperty("advertise", address);
-        final NodeConfig node = preliminary(settings, address);
+        final NodeConfig node = ServerProgram.configToStart(preliminary(settings, address));
         check(node, seed);
         if (chosen != null) {
             requireOwnAddress(
@@ -299,8 +299,8 @@ final class JoinCommand implements Callable<Integer> {
         }
     }
 
-    /** Checks and returns the settings, with placeholders for the settings that the cluster decides later. */
-    private NodeConfig preliminary(final Properties settings, final String address) {
+    /** Returns the settings, with placeholders for the settings that the cluster decides later. */
+    private Properties preliminary(final Properties settings, final String address) {
         final Properties trial = new Properties();
         trial.setProperty("cluster.id", "1");
         trial.putAll(settings);
@@ -311,7 +311,7 @@ final class JoinCommand implements Callable<Integer> {
         trial.setProperty("first.members", nodeId == 1 ? "2" : "1");
         final Path nodeFolder = ClusterFolder.nodeFolder(folder.get(), nodeId);
         trial.setProperty("data.dir", NodeConfig.settingOf(NodeProcess.dataDirectory(nodeFolder)));
-        return ServerProgram.configOf(trial);
+        return trial;
     }
 
     /**

@@ -155,7 +155,7 @@ public final class JoinedNode extends ClusterFolder {
         final Properties settings = ServerOptions.read(NodeProcess.settingsFile(nodeFolder));
         settings.setProperty("node.id", Integer.toString(nodeId));
         settings.setProperty("data.dir", NodeConfig.settingOf(NodeProcess.dataDirectory(nodeFolder)));
-        final NodeConfig config = ServerProgram.configOf(settings);
+        final NodeConfig config = ServerProgram.configToStart(settings);
         try {
             PropertyFiles.store(NodeProcess.settingsFile(nodeFolder), ADVICE, settings);
             PropertyFiles.store(

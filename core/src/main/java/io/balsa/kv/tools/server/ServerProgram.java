@@ -109,6 +109,20 @@ public final class ServerProgram implements Callable<Integer> {
         return nodeConfig(copy);
     }
 
+    /**
+     * Like {@link #configOf}, for a node that is about to start on this machine.
+     *
+     * @throws IllegalArgumentException also when a port of the node must not open
+     */
+    public static NodeConfig configToStart(final Properties settings) {
+        final Properties copy = (Properties) settings.clone();
+        try (KvGateways gateways = KvGateways.of(copy)) {
+            final NodeConfig config = ServerOptions.configOf(copy, ServerProgram::nodeConfig);
+            gateways.checkPorts(config);
+            return config;
+        }
+    }
+
     private static NodeConfig nodeConfig(final Properties properties) {
         final NodeConfig nodeConfig =
                 NodeProfile.defaults().properties(properties).build();

@@ -62,6 +62,22 @@ class JoinCommandTest {
         assertThat(exitCode).isEqualTo(2);
     }
 
+    @Slow
+    @Test
+    void shouldRefuseAPlainPortBeyondLoopbackBeforeItAddsALearner(@TempDir final Path folder) {
+        try (InProcessNodes nodes = new InProcessNodes(folder.resolve("cluster"), 11, 1)) {
+            final StringWriter errors = new StringWriter();
+
+            final int exitCode = ClusterProgram.commandLine(System.out)
+                    .setErr(new PrintWriter(errors, true))
+                    .execute("join", "--at", nodes.clientAddresses(), "--set=bind=0.0.0.0", "--dir", folder + "/new");
+
+            assertThat(errors.toString()).contains("network.trusted=1").hasLineCount(1);
+            assertThat(exitCode).isEqualTo(2);
+            assertThat(folder.resolve("new")).isDirectoryNotContaining(file -> !file.endsWith("LOCK"));
+        }
+    }
+
     /** The node runs in another working directory than the command. */
     @Test
     void shouldStoreAnAbsolutePathWhenAFileHasAnUnusualName() {
