@@ -68,9 +68,10 @@ start_service() {
   echo $! >"$place/machine-$machine/service"
 }
 
-# systemctl enable|start|restart|stop|disable [--now] balsa@ID
+# systemctl enable|start|restart|stop|disable [--now] UNIT@ID
 systemctl() {
-  local unit=/etc/systemd/system/balsa@.service service=${*: -1} pid user state
+  local service=${*: -1} unit pid user state
+  unit=/etc/systemd/system/${service%@*}@.service
   if [[ $1 =~ stop|disable|restart ]]; then
     pid=$(cat "$place/machine-$machine/service")
     kill "$pid"
