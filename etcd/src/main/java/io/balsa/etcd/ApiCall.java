@@ -1,7 +1,9 @@
 package io.balsa.etcd;
 
+import io.balsa.access.Caller;
 import io.balsa.etcd.call.Status;
 import io.balsa.etcd.memory.CallMemory;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,9 +18,13 @@ interface ApiCall<A> {
     @Nullable
     String token();
 
-    /** Returns whether the client has shown a certificate from a trusted authority. */
-    default boolean hasCertificate() {
-        return false;
+    /** Returns the holder of the certificate that the client has shown, or null without one from a trusted authority. */
+    default @Nullable Caller certified() {
+        return null;
+    }
+
+    default Caller caller() {
+        return Objects.requireNonNullElse(certified(), Caller.ANONYMOUS);
     }
 
     /** Returns whether the client wants the call to end if this node knows no leader. */

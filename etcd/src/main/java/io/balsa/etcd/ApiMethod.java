@@ -9,7 +9,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -106,7 +105,7 @@ record ApiMethod<Q extends Record, A extends Record>(
     }
 
     /** Lets each unary call wait for a condition, and fail with it. The handler may then run on any thread. */
-    ApiMethod<Q, A> after(final Supplier<CompletionStage<?>> condition) {
+    ApiMethod<Q, A> after(final BiFunction<ApiCall<?>, @Nullable Q, CompletionStage<?>> condition) {
         return kind != CallKind.UNARY
                 ? this
                 : new ApiMethod<>(
@@ -119,17 +118,32 @@ record ApiMethod<Q extends Record, A extends Record>(
                         counts);
     }
 
-    private record WaitingListener<Q>(
-            ApiCall<?> call, ApiCall.Listener<Q> listener, Supplier<CompletionStage<?>> condition)
-            implements ApiCall.Listener<Q> {
+    private static final class WaitingListener<Q> implements ApiCall.Listener<Q> {
+        private final ApiCall<?> call;
+        private final ApiCall.Listener<Q> listener;
+        private final BiFunction<ApiCall<?>, @Nullable Q, CompletionStage<?>> condition;
+        private @Nullable Q request;
+
+        WaitingListener(
+                final ApiCall<?> call,
+                final ApiCall.Listener<Q> listener,
+                final BiFunction<ApiCall<?>, @Nullable Q, CompletionStage<?>> condition) {
+            this.call = call;
+            this.listener = listener;
+            this.condition = condition;
+        }
+
         @Override
-        public void onRequest(final Q request) {
-            listener.onRequest(request);
+        public void onRequest(final Q newRequest) {
+            request = newRequest;
+            listener.onRequest(newRequest);
         }
 
         @Override
         public void onLastRequest() {
-            condition.get().whenComplete((_, failure) -> {
+            final Q complete = request;
+            request = null;
+            condition.apply(call, complete).whenComplete((_, failure) -> {
                 if (failure == null) {
                     start();
                 } else {

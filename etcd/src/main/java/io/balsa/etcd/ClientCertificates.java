@@ -1,5 +1,6 @@
 package io.balsa.etcd;
 
+import io.balsa.access.Caller;
 import io.balsa.codec.PrintableText;
 import io.balsa.kv.KvStateMachine;
 import io.balsa.kv.machine.KvCallers;
@@ -29,7 +30,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class ClientCertificates {
     private static final System.Logger LOGGER = Logs.named("io.balsa.tls");
-    /** Set for a connection whose client has shown a certificate. */
+    /** Set for a connection whose client has shown a certificate, as is {@link #TOKEN}. */
+    private static final AttributeKey<Caller> CALLER = AttributeKey.valueOf(ClientCertificates.class, "caller");
+
     private static final AttributeKey<Supplier<byte @Nullable []>> TOKEN =
             AttributeKey.valueOf(ClientCertificates.class, "token");
     /** Set for a connection that is too new for retired tokens. */
@@ -43,20 +46,22 @@ final class ClientCertificates {
 
     private final ServerTls tls;
     private final KvStateMachine store;
+    private final long clusterId;
     private long periodStartNs = System.nanoTime();
     private long failures;
 
-    private ClientCertificates(final ServerTls tls, final KvStateMachine store) {
+    private ClientCertificates(final ServerTls tls, final KvStateMachine store, final long clusterId) {
+        this.clusterId = clusterId;
         this.tls = tls;
         this.store = store;
     }
 
     /** Returns the step that prepares a new connection. It encrypts the connection unless {@code tls} is null. */
     static Consumer<Channel> securing(
-            final @Nullable ServerTls tls, final KvStateMachine store, final RetiredTokens retired) {
+            final @Nullable ServerTls tls, final KvStateMachine store, final RetiredTokens retired, final long clusterId) {
         final Consumer<Channel> dating =
                 channel -> channel.attr(RETIRED).set(KvCallers.of(store).hasOldTokens() ? null : retired);
-        return tls == null ? dating : dating.andThen(new ClientCertificates(tls, store)::secure);
+        return tls == null ? dating : dating.andThen(new ClientCertificates(tls, store, clusterId)::secure);
     }
 
     /** Returns the token that the client has sent, or else the token for the user of its certificate. Returns null if there is neither. */
@@ -73,9 +78,9 @@ final class ClientCertificates {
         return token == null ? null : HexFormat.of().formatHex(token);
     }
 
-    /** Returns whether the client has shown a certificate from a trusted authority. */
-    static boolean isCertified(final Channel channel) {
-        return channel.hasAttr(TOKEN);
+    /** See {@link ApiCall#certified}. */
+    static @Nullable Caller certified(final Channel channel) {
+        return channel.hasAttr(CALLER) ? channel.attr(CALLER).get() : null;
     }
 
     private void secure(final Channel channel) {
@@ -93,7 +98,9 @@ final class ClientCertificates {
 
     private void identify(final Channel channel, final SSLSession session) {
         try {
-            final String user = CertificateUser.named((X509Certificate) session.getPeerCertificates()[0]);
+            final Caller caller = Caller.of((X509Certificate) session.getPeerCertificates()[0], clusterId);
+            final String user = caller.user();
+            channel.attr(CALLER).set(caller);
             channel.attr(TOKEN)
                     .set(() -> user.equals(CertificateUser.NONE) ? null : KvCallers.of(store).gatewayToken(user));
         } catch (final SSLPeerUnverifiedException e) {

@@ -28,10 +28,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The service {@code etcdserverpb.Cluster}: the members of the cluster.
@@ -48,6 +46,7 @@ final class ClusterService {
 
     private final RaftNode node;
     private final StoreAccess access;
+    private final AdminGate gate;
     private final Headers headers;
     private final EtcdSettings settings;
     private final BlockingCalls changes;
@@ -56,11 +55,13 @@ final class ClusterService {
     ClusterService(
             final RaftNode node,
             final StoreAccess access,
+            final AdminGate gate,
             final Headers headers,
             final EtcdSettings settings,
             final BlockingCalls changes) {
         this.node = node;
         this.access = access;
+        this.gate = gate;
         this.headers = headers;
         this.settings = settings;
         this.changes = changes;
@@ -81,25 +82,25 @@ final class ClusterService {
                         PATH + "add",
                         MemberAddRequest.class,
                         MemberAddResponse.class,
-                        (call, request) -> asRoot(call.token(), () -> add(call.token(), request))),
+                        (call, request) -> add(call, request)),
                 ApiMethod.unary(
                         NAME + "MemberRemove",
                         PATH + "remove",
                         MemberRemoveRequest.class,
                         MembersResponse.class,
-                        (call, request) -> asRoot(call.token(), () -> remove(call.token(), request))),
+                        (call, request) -> remove(call, request)),
                 ApiMethod.unary(
                         NAME + "MemberPromote",
                         PATH + "promote",
                         MemberPromoteRequest.class,
                         MembersResponse.class,
-                        (call, request) -> asRoot(call.token(), () -> promote(call.token(), request))),
+                        (call, request) -> promote(call, request)),
                 ApiMethod.unary(
                         NAME + "MemberUpdate",
                         PATH + "update",
                         MemberUpdateRequest.class,
                         MembersResponse.class,
-                        (call, request) -> asRoot(call.token(), () -> update(request))));
+                        (call, request) -> update(request)));
     }
 
     private MembersResponse members() {
@@ -154,7 +155,7 @@ final class ClusterService {
         return request.peerUrls().stream().anyMatch(given -> given.endsWith(url.substring(url.indexOf("://"))));
     }
 
-    private CompletableFuture<MemberAddResponse> add(final @Nullable String token, final MemberAddRequest request) {
+    private CompletableFuture<MemberAddResponse> add(final ApiCall<?> call, final MemberAddRequest request) {
         if (request.peerUrls().isEmpty()
                 || String.join(",", request.peerUrls()).length() >= Announcement.MAX_ADDRESS_BYTES
                 || !request.peerUrls().stream().allMatch(PEER_URL.asMatchPredicate())) {
@@ -162,7 +163,7 @@ final class ClusterService {
                     .withDescription("etcdserver: given member URLs are invalid")
                     .asRuntimeException();
         }
-        return administer(token, config -> add(config, request))
+        return administer(call, config -> add(config, request))
                 .thenCompose(access::afterApplying)
                 .thenApply(added -> new MemberAddResponse(header(), added, memberList()));
     }
@@ -199,8 +200,8 @@ final class ClusterService {
         return new ClusterMember(nodeId, "", request.peerUrls(), List.of(), true);
     }
 
-    private CompletableFuture<MembersResponse> remove(final @Nullable String token, final MemberRemoveRequest request) {
-        return change(token, ClusterOperation.REMOVE, nodeId(request.id()))
+    private CompletableFuture<MembersResponse> remove(final ApiCall<?> call, final MemberRemoveRequest request) {
+        return change(call, ClusterOperation.REMOVE, nodeId(request.id()))
                 .thenApply(done -> new MembersResponse(
                         header(),
                         memberList().stream()
@@ -209,12 +210,12 @@ final class ClusterService {
     }
 
     private CompletableFuture<MembersResponse> promote(
-            final @Nullable String token, final MemberPromoteRequest request) {
+            final ApiCall<?> call, final MemberPromoteRequest request) {
         final int nodeId = nodeId(request.id());
         if (!node.status().membership().isLearner(nodeId)) {
             throw EtcdError.MEMBER_NOT_LEARNER.exception();
         }
-        return change(token, ClusterOperation.ADD_VOTER, nodeId)
+        return change(call, ClusterOperation.ADD_VOTER, nodeId)
                 .exceptionally(failure -> {
                     final Status status = EtcdError.statusOf(failure);
                     if (!(status.cause() instanceof ClientException refusal)
@@ -239,13 +240,11 @@ final class ClusterService {
     }
 
     /** Makes another member the leader. */
-    CompletableFuture<Void> lead(final @Nullable String token, final long memberId) {
-        return asRoot(token, () -> {
-            if (!isMember(memberId)) {
-                throw EtcdError.BAD_LEADER_TRANSFEREE.exception();
-            }
-            return change(token, ClusterOperation.LEAD, (int) memberId);
-        });
+    CompletableFuture<Void> lead(final ApiCall<?> call, final long memberId) {
+        if (!isMember(memberId)) {
+            throw EtcdError.BAD_LEADER_TRANSFEREE.exception();
+        }
+        return change(call, ClusterOperation.LEAD, (int) memberId);
     }
 
     private int nodeId(final long memberId) {
@@ -260,24 +259,18 @@ final class ClusterService {
     }
 
     private CompletableFuture<Void> change(
-            final @Nullable String token, final ClusterOperation operation, final int nodeId) {
-        return administer(token, config -> ClusterChange.send(config, operation, nodeId))
+            final ApiCall<?> call, final ClusterOperation operation, final int nodeId) {
+        return administer(call, config -> ClusterChange.send(config, operation, nodeId))
                 .thenAccept(members -> {});
     }
 
-    /** Runs an action if the user has the role root, which alone may read all rights. */
-    private <T> CompletableFuture<T> asRoot(final @Nullable String token, final Supplier<CompletableFuture<T>> action) {
-        return changes.submit(() -> AuthService.users(access.as(token)).read(), rights -> action.get());
-    }
-
-    /** Makes a change with the client's token, which the leader checks again. */
-    private <T> CompletableFuture<T> administer(final @Nullable String token, final Function<ClientConfig, T> change) {
+    /** Makes a change for a client that has passed the {@link AdminGate}. */
+    private <T> CompletableFuture<T> administer(final ApiCall<?> call, final Function<ClientConfig, T> change) {
         return changes.submit(() -> {
             try {
-                final byte[] credentials = token == null ? new byte[0] : access.tokenFor(Tokens.parse(token));
                 final ClientConfig config = ClientConfig.builder()
                         .node(node)
-                        .credentials(credentials)
+                        .credentials(gate.credentialsOf(call))
                         .build();
                 return change.apply(config);
             } catch (final ClientException e) {

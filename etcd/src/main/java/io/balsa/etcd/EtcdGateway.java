@@ -1,6 +1,7 @@
 package io.balsa.etcd;
 
 import com.fasterxml.jackson.core.json.PackageVersion;
+import io.balsa.access.Administrators;
 import io.balsa.kv.KvGateway;
 import io.balsa.kv.KvStateMachine;
 import io.balsa.monitoring.Logs;
@@ -8,6 +9,7 @@ import io.balsa.node.Library;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeSetting;
 import io.balsa.node.RaftNode;
+import io.balsa.tls.TlsMode;
 import io.netty.channel.Channel;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
@@ -118,7 +120,11 @@ public final class EtcdGateway implements KvGateway {
             members = new MemberProbes(node);
             final Headers headers = new Headers(node, stateMachine::revision);
             final ClientAccess access = new ClientAccess(store, stateMachine, System::currentTimeMillis);
-            final ClusterService cluster = new ClusterService(node, access, headers, settings, changes);
+            final ServerTls tls = settings.tls();
+            final TlsMode ofPort = tls != null && tls.authenticates() ? TlsMode.REQUIRED : TlsMode.OFF;
+            final AdminGate gate =
+                    new AdminGate(new Administrators(node.config().adminUsers(), ofPort), access, stateMachine);
+            final ClusterService cluster = new ClusterService(node, access, gate, headers, settings, changes);
             scans = new StoreScans(new HistoryHolds(stateMachine));
             source = new ClientWatches(node, stateMachine, access);
             final LeaderAbsence absence = new LeaderAbsence(node);
@@ -129,7 +135,6 @@ public final class EtcdGateway implements KvGateway {
             methods.addAll(new LeaseService(access, headers, node.status()).methods());
             methods.addAll(new LockService(access, stateMachine, source, headers).methods());
             methods.addAll(new ElectionService(stateMachine, source, access, headers).methods());
-            final ServerTls tls = settings.tls();
             final boolean hasCertificates = tls != null && tls.checksClients();
             // These services read the node's state directly.
             final int firstLocal = methods.size();
@@ -137,9 +142,10 @@ public final class EtcdGateway implements KvGateway {
                     new AuthService(access, () -> stateMachine, headers, logins, changes, hasCertificates).methods());
             methods.addAll(cluster.methods());
             final MaintenanceService maintenance =
-                    new MaintenanceService(node, access, stateMachine, headers, cluster, scans, changes);
+                    new MaintenanceService(node, access, stateMachine, headers, cluster, scans, gate);
             methods.addAll(maintenance.methods());
-            methods.subList(firstLocal, methods.size()).replaceAll(method -> method.after(rebuilt::await));
+            methods.replaceAll(gate::guard);
+            methods.subList(firstLocal, methods.size()).replaceAll(method -> method.after((_, _) -> rebuilt.await()));
             methods.addAll(HealthService.methods());
             methods.replaceAll(absence::guard);
             if (tls != null && tls.needsLoginGate()) {
@@ -149,7 +155,7 @@ public final class EtcdGateway implements KvGateway {
                     new EtcdMetrics(node, stateMachine, store, maintenance.alarms(), absence, members, methods);
             final Map<String, HttpPage.Source> pages = new HealthService(node, store, maintenance.alarms()).pages();
             pages.put("/metrics", query -> CompletableFuture.completedFuture(metrics.page()));
-            server = openPorts(settings, addresses, ClientCertificates.securing(tls, stateMachine, access.retired()), pages);
+            server = openPorts(settings, addresses, ClientCertificates.securing(tls, stateMachine, access.retired(), node.config().clusterId()), pages);
             final AutoCompaction compaction = new AutoCompaction(settings.keptS(), settings.keptRevisions());
             final Runnable tick = () -> {
                 absence.tick();

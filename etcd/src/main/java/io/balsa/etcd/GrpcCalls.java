@@ -1,5 +1,6 @@
 package io.balsa.etcd;
 
+import io.balsa.access.Caller;
 import io.balsa.etcd.call.Status;
 import io.balsa.etcd.grpc.GrpcStream;
 import io.balsa.etcd.memory.Spool;
@@ -95,8 +96,8 @@ final class GrpcCalls {
         }
 
         @Override
-        public boolean hasCertificate() {
-            return ClientCertificates.isCertified(stream.channel());
+        public @Nullable Caller certified() {
+            return ClientCertificates.certified(stream.channel());
         }
 
         @Override

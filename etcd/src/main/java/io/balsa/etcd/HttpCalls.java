@@ -1,5 +1,6 @@
 package io.balsa.etcd;
 
+import io.balsa.access.Caller;
 import io.balsa.etcd.call.CallKind;
 import io.balsa.etcd.call.Status;
 import io.balsa.etcd.call.StatusException;
@@ -355,7 +356,7 @@ final class HttpCalls extends SimpleChannelInboundHandler<FullHttpRequest> {
     private final class HttpCall<Q extends Record, A extends Record> extends ServedCall<A> {
         private final ApiMethod<Q, A> method;
         private final @Nullable String token;
-        private final boolean hasCertificate;
+        private final @Nullable Caller certified;
         private final boolean needsLeader;
         private final boolean knowsChunks;
         private final AtomicInteger heldBytes = new AtomicInteger();
@@ -374,8 +375,8 @@ final class HttpCalls extends SimpleChannelInboundHandler<FullHttpRequest> {
             this.method = method;
             final String sent = headers.get("Grpc-Metadata-Token", headers.get(HttpHeaderNames.AUTHORIZATION));
             // A browser presents its certificate also for the pages of other sites.
-            hasCertificate = ClientCertificates.isCertified(channel) && !WebSocketRequests.isForeign(request);
-            token = sent == null && !hasCertificate ? null : ClientCertificates.token(channel, sent);
+            certified = WebSocketRequests.isForeign(request) ? null : ClientCertificates.certified(channel);
+            token = sent == null && certified == null ? null : ClientCertificates.token(channel, sent);
             needsLeader = headers.contains("Grpc-Metadata-hasleader", "true", false);
             isLongWaitExpected = !isUnary();
             listener = open(method.handler());
@@ -431,8 +432,8 @@ final class HttpCalls extends SimpleChannelInboundHandler<FullHttpRequest> {
         }
 
         @Override
-        public boolean hasCertificate() {
-            return hasCertificate;
+        public @Nullable Caller certified() {
+            return certified;
         }
 
         @Override

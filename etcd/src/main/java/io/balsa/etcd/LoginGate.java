@@ -32,7 +32,7 @@ final class LoginGate {
     }
 
     private static void check(final ApiCall<?> call, final KvCallers callers) {
-        if (call.hasCertificate()) {
+        if (call.certified() != null) {
             return;
         }
         final String token = call.token();

@@ -25,7 +25,6 @@ import io.balsa.node.RaftNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import org.jspecify.annotations.Nullable;
 
 /** The service {@code etcdserverpb.Maintenance}: the state of this node, and requests of operators. */
 final class MaintenanceService {
@@ -41,10 +40,9 @@ final class MaintenanceService {
     private final Headers headers;
     private final ClusterService cluster;
     private final StoreScans scans;
-    private final BlockingCalls executor;
+    private final AdminGate gate;
     private final Alarms alarms;
 
-    /** @param executor runs blocking tasks */
     MaintenanceService(
             final RaftNode node,
             final StoreAccess store,
@@ -52,14 +50,14 @@ final class MaintenanceService {
             final Headers headers,
             final ClusterService cluster,
             final StoreScans scans,
-            final BlockingCalls executor) {
+            final AdminGate gate) {
         this.node = node;
         this.store = store;
         this.state = state;
         this.headers = headers;
         this.cluster = cluster;
         this.scans = scans;
-        this.executor = executor;
+        this.gate = gate;
         alarms = new Alarms(node, store, state, headers);
     }
 
@@ -86,7 +84,8 @@ final class MaintenanceService {
                         PATH + "defragment",
                         DefragmentRequest.class,
                         DefragmentResponse.class,
-                        (call, request) -> executor.submit(() -> defragment(call.token()))),
+                        // The store reuses free memory by itself.
+                        (call, request) -> CompletableFuture.completedFuture(new DefragmentResponse(headers.at(0)))),
                 ApiMethod.unary(
                         NAME + "Hash",
                         PATH + "hash",
@@ -107,20 +106,14 @@ final class MaintenanceService {
                         PATH + "snapshot",
                         SnapshotRequest.class,
                         SnapshotResponse.class,
-                        call -> new SnapshotStream(call, store, state, node, scans, executor)),
+                        call -> new SnapshotStream(call, store, state, node, scans, gate)),
                 ApiMethod.unary(
                         NAME + "MoveLeader",
                         PATH + "transfer-leadership",
                         MoveLeaderRequest.class,
                         MoveLeaderResponse.class,
-                        (call, request) -> cluster.lead(call.token(), request.targetId())
+                        (call, request) -> cluster.lead(call, request.targetId())
                                 .thenApply(done -> new MoveLeaderResponse(headers.at(0)))));
-    }
-
-    /** Only checks for the role root, which alone may read all rights. The store reuses free memory by itself. */
-    private DefragmentResponse defragment(final @Nullable String token) {
-        AuthService.users(store.as(token), ReadMode.LOCAL).read();
-        return new DefragmentResponse(headers.at(0));
     }
 
     private CompletableFuture<ContentHash> contentHash(final StoreAccess access, final long revision) {

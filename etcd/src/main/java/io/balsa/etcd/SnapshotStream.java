@@ -1,5 +1,6 @@
 package io.balsa.etcd;
 
+import io.balsa.access.Administrators.Scope;
 import io.balsa.client.ReadMode;
 import io.balsa.disk.PathText;
 import io.balsa.etcd.MaintenanceMessages.SnapshotRequest;
@@ -27,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Sends a snapshot of the store as an etcd database file, followed by the hash of that file. The stream sends only as fast as the client
- * reads, and only while the client has the role root.
+ * reads, and only while the client is an administrator.
  *
  * <p>Threading: any thread.
  */
@@ -39,33 +40,30 @@ final class SnapshotStream implements ApiCall.Listener<SnapshotRequest> {
     private static final int SPARE_SEGMENTS = 4;
 
     private final ApiCall<SnapshotResponse> call;
-    private final StoreAccess user;
     private final KvStateMachine state;
     private final RaftNode node;
     private final StoreAccess store;
     private final StoreScans scans;
-    private final BlockingCalls executor;
+    private final AdminGate gate;
     private final MessageDigest hash = DatabaseExport.newHash();
     private final CompletableFuture<Status> end = new CompletableFuture<>();
     private boolean isRequested;
     private @Nullable ScratchFile file;
     private long offset;
 
-    /** @param executor runs short blocking tasks */
     SnapshotStream(
             final ApiCall<SnapshotResponse> call,
             final StoreAccess store,
             final KvStateMachine state,
             final RaftNode node,
             final StoreScans scans,
-            final BlockingCalls executor) {
+            final AdminGate gate) {
         this.call = call;
         this.store = store;
-        user = store.as(call.token());
         this.state = state;
         this.node = node;
         this.scans = scans;
-        this.executor = executor;
+        this.gate = gate;
     }
 
     @Override
@@ -90,15 +88,15 @@ final class SnapshotStream implements ApiCall.Listener<SnapshotRequest> {
                             + "; wait for a leader, ask another node, or use " + PathText.command("backup recover"))
                     .asRuntimeException();
         }
-        // Only a user with the role root can read all rights.
-        return executor.submit(() -> AuthService.users(user, ReadMode.LOCAL).read());
+        return gate.admit(call, Scope.GROUP, ReadMode.LOCAL);
     }
 
     private void export() throws IOException {
         final NodeConfig config = node.config();
         final List<Path> folders = List.of(Path.of(System.getProperty("java.io.tmpdir")), config.dataDirectory());
         final long spareBytes = (long) SPARE_SEGMENTS * config.get(NodeSetting.SEGMENT_BYTES);
-        send(DatabaseExport.write(user, folders, spareBytes));
+        // An administrator need not be a user of the store.
+        send(DatabaseExport.write(StoreAccess.wrapping(store, KvLogins.OF_THIS_PROCESS), folders, spareBytes));
     }
 
     private synchronized void send(final ScratchFile database) throws IOException {
@@ -127,7 +125,7 @@ final class SnapshotStream implements ApiCall.Listener<SnapshotRequest> {
             final String token = call.token();
             final long length = database.length();
             while (offset < length && call.isReady(BLOB_LENGTH)) {
-                if (!KvCallers.of(state).isRoot(token == null ? null : user.tokenFor(Tokens.parse(token)))) {
+                if (!gate.isNamedOrMember(call) && !KvCallers.of(state).isRoot(token == null ? null : store.tokenFor(Tokens.parse(token)))) {
                     end.completeExceptionally(EtcdError.PERMISSION_DENIED.exception());
                     return;
                 }

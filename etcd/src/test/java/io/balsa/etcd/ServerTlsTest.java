@@ -110,6 +110,7 @@ final class ServerTlsTest {
                 (config, store) -> RaftNode.launch(
                         NodeConfig.builder()
                                 .properties(config.toProperties())
+                                .adminUsers("root")
                                 .tls(
                                         nodesUseTls
                                                 ? authority.node(TlsMode.REQUIRED, config.clusterId(), config.nodeId())
