@@ -149,6 +149,16 @@ public final class OwnedState {
                 && applier.queries().answer(applier.limit, connectionId, correlationId, buffer, offset, length);
     }
 
+    /** Returns whether the payload of a command's entry is only for administrators. */
+    public boolean needsAdministrator(final DirectBuffer buffer, final int offset, final int length) {
+        final int start = offset + CommandFrame.ENTRY_HEAD_LENGTH;
+        final int rest = length - CommandFrame.ENTRY_HEAD_LENGTH;
+        final StateGuard guard = state.rights.machine();
+        return guard != null
+                ? guard.needsAdministrator(buffer, start, rest)
+                : state.machine.needsAdministrator(buffer, start, rest);
+    }
+
     /** Returns why a client may not copy the snapshots, or null if it may. */
     public @Nullable String whyNoCopy(final long connectionId, final byte[] credentials) {
         final String refusal = whyNoAdministrator(connectionId, credentials);

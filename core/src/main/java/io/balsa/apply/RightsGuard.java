@@ -111,12 +111,7 @@ public final class RightsGuard {
         return machine.screen(user, progress.commandVersion(), buffer, offset + HEAD_LENGTH, length - HEAD_LENGTH);
     }
 
-    /** Returns whether the payload of a command's entry is only for administrators. */
-    public boolean needsAdministrator(final DirectBuffer buffer, final int offset, final int length) {
-        return machine != null && machine.needsAdministrator(buffer, offset + HEAD_LENGTH, length - HEAD_LENGTH);
-    }
-
-    /** Returns the refusal for the payload of an entry that {@link #needsAdministrator}, or null. */
+    /** Returns the refusal for the payload of an entry that {@link StateGuard#needsAdministrator}, or null. */
     public StateGuard.@Nullable Denial screen(
             final Administrators rule, final Caller caller, final DirectBuffer buffer, final int offset) {
         final StateGuard guard = Objects.requireNonNull(machine);
