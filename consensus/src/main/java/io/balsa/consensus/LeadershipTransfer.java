@@ -2,6 +2,7 @@ package io.balsa.consensus;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Transfers leadership to a given follower (dissertation, section 3.10). The leader accepts no proposals meanwhile.
@@ -19,7 +20,6 @@ import java.util.List;
  */
 final class LeadershipTransfer {
     private enum Phase {
-        NONE,
         /** The leader waits until the target has the whole log. */
         CATCHING_UP,
         /** The leader asks the target to start an election, and repeats the request with each heartbeat. */
@@ -33,6 +33,21 @@ final class LeadershipTransfer {
         DEPOSED
     }
 
+    /** The transfer to one target. */
+    private static final class Attempt {
+        private final int targetId;
+        private final boolean isWithoutTail;
+        private Phase phase = Phase.CATCHING_UP;
+        private long phaseEndTick;
+        private boolean isRequestOwed = true;
+        private long lastRound;
+
+        Attempt(final int targetId, final boolean isWithoutTail) {
+            this.targetId = targetId;
+            this.isWithoutTail = isWithoutTail;
+        }
+    }
+
     private record End(int targetId, TransferResult result) {}
 
     /** The number of phases in which the leader accepts no proposals. */
@@ -42,13 +57,10 @@ final class LeadershipTransfer {
 
     private final RaftState state;
     private final TickClock clock;
-    private Phase phase = Phase.NONE;
-    private long phaseEndTick = NEVER;
+    /** Null without a transfer. */
+    private @Nullable Attempt attempt;
+
     private long deadlineTick = NEVER;
-    private int targetId;
-    private boolean isWithoutTail;
-    private boolean isRequestOwed;
-    private long lastRound;
     /** The transfers that have ended but were not reported yet, in order. */
     private List<End> ended = List.of();
 
@@ -58,16 +70,16 @@ final class LeadershipTransfer {
     }
 
     boolean isUnderWay() {
-        return phase != Phase.NONE && phase != Phase.DEPOSED;
+        return targetId() != 0;
     }
 
     int targetId() {
-        return isUnderWay() ? targetId : 0;
+        return attempt == null || attempt.phase == Phase.DEPOSED ? 0 : attempt.targetId;
     }
 
     /** Returns whether the target may take over without the last entries of the leader's log. */
     boolean isWithoutTail() {
-        return isWithoutTail;
+        return attempt != null && attempt.isWithoutTail;
     }
 
     /**
@@ -76,19 +88,17 @@ final class LeadershipTransfer {
      * @param withoutTail whether the target may take over without the last entries of the leader's log
      */
     void start(final int target, final boolean withoutTail) {
-        if (target != targetId() || withoutTail != isWithoutTail) {
+        if (target != targetId() || withoutTail != isWithoutTail()) {
             end(TransferResult.REPLACED);
-        } else if (phase != Phase.LAST_ROUND) {
+        } else if (!isIn(Phase.LAST_ROUND)) {
             return;
         }
         if (deadlineTick == NEVER) {
             // Without a failover, a transfer has no last round, and ends after one timeout as in etcd.
             deadlineTick = clock.now() + (state.failover() == null ? 1 : BLOCKING_PHASES) * timeoutTicks();
         }
-        targetId = target;
-        isWithoutTail = withoutTail;
-        isRequestOwed = true;
-        enter(Phase.CATCHING_UP);
+        attempt = new Attempt(target, withoutTail);
+        enter(attempt, Phase.CATCHING_UP);
     }
 
     /** Handles a transfer whose target is this leader itself. The transfer succeeds immediately. */
@@ -103,14 +113,15 @@ final class LeadershipTransfer {
      * @return whether the request was sent now
      */
     boolean drain(final RaftOutput output, final boolean isReady) {
-        if (phase == Phase.LAST_ROUND || !isRequestOwed || !isReady || !output.sendTimeoutNow(targetId, state.term())) {
+        final Attempt open = attempt;
+        if (open == null || open.phase == Phase.LAST_ROUND || !open.isRequestOwed || !isReady) {
             return false;
         }
-        isRequestOwed = false;
-        if (phase == Phase.CATCHING_UP) {
-            enter(Phase.ASKING);
+        open.isRequestOwed = !output.sendTimeoutNow(open.targetId, state.term());
+        if (!open.isRequestOwed && open.phase == Phase.CATCHING_UP) {
+            enter(open, Phase.ASKING);
         }
-        return true;
+        return !open.isRequestOwed;
     }
 
     /**
@@ -118,28 +129,32 @@ final class LeadershipTransfer {
      * target still had to apply a membership change.
      */
     void askAgain() {
-        isRequestOwed = true;
+        if (attempt != null) {
+            attempt.isRequestOwed = true;
+        }
     }
 
     /** Returns whether the leader has asked for a whole timeout, and the deadline leaves time for a last round. */
     boolean isLastRoundDue() {
-        return phase == Phase.ASKING && clock.now() >= phaseEndTick && clock.now() < deadlineTick;
+        return isIn(Phase.ASKING) && clock.now() >= dueAtTick() && clock.now() < deadlineTick;
     }
 
     void onLastRoundBegun(final long round) {
-        lastRound = round;
-        enter(Phase.LAST_ROUND);
+        if (attempt != null) {
+            attempt.lastRound = round;
+            enter(attempt, Phase.LAST_ROUND);
+        }
     }
 
     /** Handles an answer to a heartbeat in the term of this leader. */
     void onAnswer(final int peerId, final long round) {
-        if (phase == Phase.LAST_ROUND && peerId == targetId && round >= lastRound) {
+        if (attempt != null && isIn(Phase.LAST_ROUND) && peerId == attempt.targetId && round >= attempt.lastRound) {
             end(TransferResult.DECLINED);
         }
     }
 
     void onUnreachable(final int peerId) {
-        if (phase == Phase.LAST_ROUND && peerId == targetId) {
+        if (isIn(Phase.LAST_ROUND) && peerId == targetId()) {
             end(TransferResult.UNREACHABLE);
         }
     }
@@ -150,16 +165,16 @@ final class LeadershipTransfer {
 
     /** Returns the tick at which the current phase ends, or the maximum value if there is no transfer. */
     long dueAtTick() {
-        return phaseEndTick;
+        return attempt == null ? NEVER : attempt.phaseEndTick;
     }
 
     void tick() {
-        if (clock.now() >= phaseEndTick) {
+        if (attempt != null && clock.now() >= attempt.phaseEndTick) {
             end(
-                    switch (phase) {
+                    switch (attempt.phase) {
                         case CATCHING_UP -> TransferResult.NOT_CAUGHT_UP;
                         case ASKING, LAST_ROUND -> TransferResult.NO_ANSWER;
-                        case DEPOSED, NONE -> TransferResult.NOT_ELECTED;
+                        case DEPOSED -> TransferResult.NOT_ELECTED;
                     });
         }
     }
@@ -167,15 +182,15 @@ final class LeadershipTransfer {
     /** Handles the loss of leadership. The id of the next leader will later show whether the transfer was successful. */
     void onDeposed() {
         deadlineTick = NEVER;
-        if (isUnderWay()) {
-            enter(Phase.DEPOSED);
+        if (attempt != null) {
+            enter(attempt, Phase.DEPOSED);
         }
     }
 
     /** Ends the transfer for which this node gave up leadership. */
     void onLeaderKnown(final int leaderId) {
-        if (phase == Phase.DEPOSED) {
-            end(leaderId == targetId ? TransferResult.SUCCEEDED : TransferResult.NOT_ELECTED);
+        if (attempt != null && attempt.phase == Phase.DEPOSED) {
+            end(leaderId == attempt.targetId ? TransferResult.SUCCEEDED : TransferResult.NOT_ELECTED);
         }
     }
 
@@ -195,18 +210,21 @@ final class LeadershipTransfer {
         return state.config().electionTicks();
     }
 
-    private void enter(final Phase next) {
-        phase = next;
-        phaseEndTick = Math.min(clock.now() + timeoutTicks(), deadlineTick);
+    private boolean isIn(final Phase phase) {
+        return attempt != null && attempt.phase == phase;
+    }
+
+    private void enter(final Attempt open, final Phase next) {
+        open.phase = next;
+        open.phaseEndTick = Math.min(clock.now() + timeoutTicks(), deadlineTick);
         clock.wake();
     }
 
     private void end(final TransferResult result) {
-        if (phase != Phase.NONE) {
-            remember(targetId, result);
+        if (attempt != null) {
+            remember(attempt.targetId, result);
+            attempt = null;
         }
-        phase = Phase.NONE;
-        phaseEndTick = NEVER;
         // A request has ended the transfer, and the next request may come before any proposal.
         deadlineTick = result == TransferResult.REPLACED ? deadlineTick : NEVER;
     }
