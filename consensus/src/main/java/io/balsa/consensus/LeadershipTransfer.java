@@ -1,7 +1,5 @@
 package io.balsa.consensus;
 
-import java.util.ArrayList;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,7 +46,17 @@ final class LeadershipTransfer {
         }
     }
 
-    private record End(int targetId, TransferResult result) {}
+    /** A result that was not reported yet. */
+    private static final class End {
+        private final int targetId;
+        private final TransferResult result;
+        private @Nullable End next;
+
+        End(final int targetId, final TransferResult result) {
+            this.targetId = targetId;
+            this.result = result;
+        }
+    }
 
     /** The number of phases in which the leader accepts no proposals. */
     private static final int BLOCKING_PHASES = 3;
@@ -61,8 +69,8 @@ final class LeadershipTransfer {
     private @Nullable Attempt attempt;
 
     private long deadlineTick = NEVER;
-    /** The transfers that have ended but were not reported yet, in order. */
-    private List<End> ended = List.of();
+    private @Nullable End firstEnd;
+    private @Nullable End lastEnd;
 
     LeadershipTransfer(final RaftState state, final TickClock clock) {
         this.state = state;
@@ -196,13 +204,16 @@ final class LeadershipTransfer {
 
     /** Reports the results of transfers. */
     boolean drainEnds(final RaftOutput output) {
-        if (ended.isEmpty()) {
+        final End first = firstEnd;
+        if (first == null) {
             return false;
         }
-        final List<End> reported = ended;
-        ended = List.of();
+        firstEnd = null;
+        lastEnd = null;
         deadlineTick = isUnderWay() ? deadlineTick : NEVER;
-        reported.forEach(end -> output.onTransferResult(end.targetId, end.result));
+        for (End end = first; end != null; end = end.next) {
+            output.onTransferResult(end.targetId, end.result);
+        }
         return true;
     }
 
@@ -230,7 +241,12 @@ final class LeadershipTransfer {
     }
 
     private void remember(final int target, final TransferResult result) {
-        ended = ended.isEmpty() ? new ArrayList<>() : ended;
-        ended.add(new End(target, result));
+        final End end = new End(target, result);
+        if (lastEnd == null) {
+            firstEnd = end;
+        } else {
+            lastEnd.next = end;
+        }
+        lastEnd = end;
     }
 }
