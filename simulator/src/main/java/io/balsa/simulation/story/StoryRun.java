@@ -78,6 +78,10 @@ public final class StoryRun {
             new Story("status after an answer", OperatorStories::statusIsReadAfterAnAnswer),
             new Story("late report of a higher loss", EmptyNodeStories::higherLossIsReportedLate),
             new Story("slow confirmation", EmptyNodeStories::voterConfirmsSlowly),
+            new Story("local reads after a restart", RestartStory::withItsDisk),
+            new Story("local reads with an empty disk", RestartStory::withAnEmptyDisk),
+            new Story("local reads with an old copy", RestartStory::withAnOldCopy),
+            new Story("local reads without the last entries", RestartStory::withoutItsLastEntries),
             new Story("intact disk returns", EmptyNodeStories::intactDiskReturns),
             new Story("intact node cut off", EmptyNodeStories::intactNodeIsCutOff),
             new Story("disk lost before the first report", EmptyNodeStories::diskIsLostBeforeTheFirstReport));
