@@ -130,7 +130,7 @@ public final class StateHashes {
     }
 
     /** Returns the index at which the next hash is taken. No later entry may be applied before {@link #onApplied} was called. */
-    long nextIndex() {
+    public long nextIndex() {
         return nextIndex;
     }
 

@@ -81,6 +81,20 @@ class QuarantineTest {
         assertThat(log.linesWith("is quarantined")).hasSize(2).allMatch(line -> line.contains("index=10,"));
     }
 
+    /** A follower gets the hashes of the others before it takes its own. */
+    @Test
+    void shouldFindALateReplicaAtTheFirstComparison() {
+        start(Noise.NEVER);
+        machines[3].count = -100;
+        cluster.pause(3, true);
+        write(10 - (int) cluster.node(1).status().lastIndex());
+
+        cluster.pause(3, false);
+        run(1);
+
+        assertThat(quarantinedIds()).containsExactly(3);
+    }
+
     @Test
     void shouldServeAgainWhenItsDiskIsReplaced() throws IOException {
         quarantine(3);
