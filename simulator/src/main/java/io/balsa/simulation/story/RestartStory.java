@@ -14,6 +14,7 @@ import io.balsa.statemachine.TimedStateMachine;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
 import org.agrona.DirectBuffer;
 
 /** Node 1 answers local queries, and starts again with less than it has served. A client asks it all the time. */
@@ -67,11 +68,33 @@ final class RestartStory {
         cluster.elect(1, 2, 3, 4, 5);
         cluster.commit(1, ENTRIES, 2, 3, 4, 5);
         story.node.pause(Part.SYNCS);
-        cluster.commit(1, 3);
+        others().forEach(id -> cluster.node(id).pause(Part.SYNCS));
+        cluster.append(1, 1);
+        final long index = story.node.raft().lastIndex();
+        cluster.await(
+                "the others have the entry",
+                () -> others().allMatch(id -> cluster.node(id).raft().lastIndex() == index));
+        others().forEach(id -> {
+            cluster.network().hold(1, id, true);
+            cluster.node(id).resume();
+        });
+        cluster.await("node 1 applies it", () -> story.node.running().appliedIndex() == index);
         story.awaitAnswer();
         final SimDisk afterCut = story.node.disk().afterPowerCut(Survival.FORCED_ONLY, new Random(0));
         story.node.resume();
-        story.restartWith(afterCut);
+        story.node.restartWith(afterCut);
+
+        cluster.elect(2, 3, 4, 5);
+        others().forEach(id -> cluster.node(id).pause(Part.SYNCS));
+        cluster.connectOnly(2, 1, 3, 4, 5);
+        story.askUntil("node 1 has applied what node 2 reports", () -> story.node.running().appliedIndex() == index - 1);
+        story.askFor(StoryCluster.MOMENT_MS);
+        others().forEach(id -> cluster.node(id).resume());
+        story.awaitAnswer();
+    }
+
+    private static IntStream others() {
+        return IntStream.rangeClosed(2, StoryCluster.SIZE);
     }
 
     private void serveAsFollower() {
@@ -83,8 +106,7 @@ final class RestartStory {
     private void restartWith(final SimDisk disk) {
         cluster.connectOnly(2, 3, 4, 5);
         node.restartWith(disk);
-        final long endNs = cluster.nowNs() + 4_000_000L * StoryNode.TIMEOUT_MS;
-        askUntil("node 1 has been alone for a while", () -> cluster.nowNs() >= endNs);
+        askFor(4 * StoryNode.TIMEOUT_MS);
 
         cluster.elect(2, 3, 4, 5);
         cluster.connectOnly(2, 1, 3, 4, 5);
@@ -101,6 +123,11 @@ final class RestartStory {
     private void awaitAnswer() {
         final long before = answerCount;
         askUntil("node 1 answers a local query", () -> answerCount > before);
+    }
+
+    private void askFor(final long ms) {
+        final long endNs = cluster.nowNs() + 1_000_000 * ms;
+        askUntil("the time is over", () -> cluster.nowNs() >= endNs);
     }
 
     private void askUntil(final String what, final BooleanSupplier condition) {
