@@ -32,7 +32,11 @@ public final class BackupSplits {
      *     restore, and a silent host shows no origin
      */
     static List<Integer> laterIds(
-            final Disk disk, final Path file, final int groupId, final List<Integer> knownIds, final HostSurvey survey) {
+            final Disk disk,
+            final Path file,
+            final int groupId,
+            final List<Integer> knownIds,
+            final HostSurvey survey) {
         final Map<Integer, List<ReplicaReport>> others = new TreeMap<>(survey.groups());
         survey.unseenGroups().keySet().forEach(id -> others.put(id, List.of()));
         final List<Integer> savedIds = childIds(disk, file);

@@ -120,7 +120,12 @@ public final class GroupBackups {
      *
      * @hidden only the command line uses it
      */
-    public void restore(final SnapshotFile file, final int groupId, final int[] hostIds, final boolean replaces, final Numbering numbering) {
+    public void restore(
+            final SnapshotFile file,
+            final int groupId,
+            final int[] hostIds,
+            final boolean replaces,
+            final Numbering numbering) {
         try (RestoreCalls hosts = new RestoreCalls(config, groupId, progress)) {
             new GroupRestore(disk, hosts, file, numbering, progress).run(hostIds, replaces);
         }

@@ -120,11 +120,7 @@ public final class ReplayedState implements AutoCloseable {
         try {
             if (workFolder != null) {
                 return SnapshotCopy.copy(
-                        disk,
-                        replay.writeIn(workFolder, writer, skippedEntries)
-                                .path(),
-                        to,
-                        progress);
+                        disk, replay.writeIn(workFolder, writer, skippedEntries).path(), to, progress);
             }
             try {
                 final SnapshotFile written = replay.writeIn(folder, writer, skippedEntries);

@@ -171,7 +171,8 @@ public final class KvRead implements KvOperation {
     /** Returns whether the read returns each key of its range, from the lowest one upwards. */
     boolean isInKeyOrder() {
         return order == KvSort.KEY.ordinal()
-                && Arrays.stream(options, KvItemLayout.MIN_MOD_REVISION, OPTIONS).allMatch(option -> option == 0);
+                && Arrays.stream(options, KvItemLayout.MIN_MOD_REVISION, OPTIONS)
+                        .allMatch(option -> option == 0);
     }
 
     int flags() {

@@ -95,8 +95,9 @@ record KvScanner(UnaryOperator<byte[]> queries) {
     private long newestRevisionOf(final @Nullable Rest rest) {
         if (rest != null) {
             final KvRead changed = KvRead.of(rest.range).modRevisions(rest.revision + 1, 0);
-            final KvRecords now =
-                    new KvPagedRead(changed.keysOnly().limit(1)).evenIfCompacted().run(queries);
+            final KvRecords now = new KvPagedRead(changed.keysOnly().limit(1))
+                    .evenIfCompacted()
+                    .run(queries);
             if (now.revision() >= rest.revision && now.records().isEmpty() && now.count() == rest.count) {
                 return now.revision();
             }

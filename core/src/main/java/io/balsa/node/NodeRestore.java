@@ -97,7 +97,13 @@ public final class NodeRestore {
                 .add(Arrays.stream(members).asLongStream().toArray())
                 .toOrigin();
         final SnapshotFile adopted = SnapshotCopy.adopt(
-                disk, backup, dataDirectory, identity, membership, numbering.ofCluster(source.head().index()), progress);
+                disk,
+                backup,
+                dataDirectory,
+                identity,
+                membership,
+                numbering.ofCluster(source.head().index()),
+                progress);
         try (DataDirectory directory = DataDirectory.open(
                 disk, dataDirectory, clusterId, nodeId, identity.incarnation(), LogConfig.defaults(), members)) {
             directory.state().store(adopted.head().term(), 0);

@@ -183,10 +183,11 @@ class KvPagedReadTest {
         try (KvHarness behind = new KvHarness(RESPONSE_BYTES)) {
             final Iterator<KvHarness> nodes = List.of(kv, behind, behind).iterator();
             final KvRecords found = new KvScanner(query -> {
-                final KvHarness node = nodes.next();
-                node.query(new UnsafeBuffer(query), 0, query.length);
-                return node.responseBytes();
-            }).read(KvRead.of(KvRange.all()));
+                        final KvHarness node = nodes.next();
+                        node.query(new UnsafeBuffer(query), 0, query.length);
+                        return node.responseBytes();
+                    })
+                    .read(KvRead.of(KvRange.all()));
             assertThat(found.records()).isEmpty();
         }
     }

@@ -44,7 +44,8 @@ class KvScannerTest {
         follower.raiseVersion(KvRequestLayout.COMMAND_VERSION);
         for (int i = 0; i < KEYS; i++) {
             final int length = i == KEYS / 2 ? 3 * RESPONSE_BYTES : 1_000;
-            before.add(key(i) + " " + length + " @" + writer.put(bytes(key(i)), new byte[length]).version());
+            before.add(key(i) + " " + length + " @"
+                    + writer.put(bytes(key(i)), new byte[length]).version());
         }
     }
 
@@ -168,7 +169,8 @@ class KvScannerTest {
 
     @Test
     void shouldLetTheStoreCheckTheKeyAfterWhichACommandReads() {
-        final KvRead read = KvRead.of(KvRange.all()).sortedBy(KvSort.MOD_REVISION, false).after(bytes(key(2)));
+        final KvRead read =
+                KvRead.of(KvRange.all()).sortedBy(KvSort.MOD_REVISION, false).after(bytes(key(2)));
         final byte[] reading = KvTxn.create().then(read).toCommand();
         final byte[] deleting =
                 KvTxn.create().then(KvDelete.of(KvRange.key(key(2))), read).toCommand();

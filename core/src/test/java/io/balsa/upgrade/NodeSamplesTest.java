@@ -55,7 +55,8 @@ class NodeSamplesTest {
             openWhole(members);
             final List<String> versions = new ArrayList<>();
 
-            client.scanAll("key/".getBytes(UTF_8), 0, true, entry -> versions.add(entry.keyText() + "\t" + entry.version()));
+            client.scanAll(
+                    "key/".getBytes(UTF_8), 0, true, entry -> versions.add(entry.keyText() + "\t" + entry.version()));
 
             assertThat(versions).isEqualTo(Files.readAllLines(folder.resolve("versions.txt")));
         }

@@ -35,8 +35,8 @@ final class SampleMembers implements AutoCloseable {
 
     /** Runs {@code backup restore}, and keeps the revisions that the sample lists. */
     static void restore(final Path backup, final Path to, final String... options) {
-        final Stream<String> words =
-                Stream.of("restore", backup.toString(), "--to=" + to, "--cluster-id=" + RESTORED_CLUSTER_ID, "--keep-revisions");
+        final Stream<String> words = Stream.of(
+                "restore", backup.toString(), "--to=" + to, "--cluster-id=" + RESTORED_CLUSTER_ID, "--keep-revisions");
         assertThat(StoreBackup.commandLine(System.out)
                         .execute(Stream.concat(words, Stream.of(options)).toArray(String[]::new)))
                 .isZero();

@@ -223,7 +223,8 @@ final class DatabaseImportTest {
 
     @Test
     void shouldContinueAboveTheRevisionsOfEtcd() throws Exception {
-        assertThat(restore(exportWithRoot(null), folder.resolve("new"), "--nodes=1")).isZero();
+        assertThat(restore(exportWithRoot(null), folder.resolve("new"), "--nodes=1"))
+                .isZero();
         Files.move(folder.resolve("new/node-1/data"), folder.resolve("node-1"));
 
         try (GatewayNode node = GatewayNode.start(folder)) {

@@ -148,7 +148,8 @@ public record KvGuard(
 
     @Override
     public Login loginOf(final String user, final DirectBuffer command, final int offset) {
-        final int length = KvRequestLayout.operation(command, offset) == KvRequestLayout.AS_USER ? KvLogins.TOKEN_LENGTH : 0;
+        final int length =
+                KvRequestLayout.operation(command, offset) == KvRequestLayout.AS_USER ? KvLogins.TOKEN_LENGTH : 0;
         // An expired token is refused when the command is applied, with the status that makes its client log in again.
         return loginOf(user, KvCallers.bytes(command, offset + KvRequestLayout.HEADER_LENGTH, length), Long.MIN_VALUE);
     }

@@ -62,7 +62,9 @@ record GroupRestores(Groups groups, GroupStarts starts, GroupFolders folders) {
         final Replica replica = group == null ? null : group.replica();
         return replica == null
                 ? List.of()
-                : replica.applier().childIds().reversed().stream().limit(mostIds).toList();
+                : replica.applier().childIds().reversed().stream()
+                        .limit(mostIds)
+                        .toList();
     }
 
     private static RestoreMembers membersOf(final @Nullable HostedGroup group) {

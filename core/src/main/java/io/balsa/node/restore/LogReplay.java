@@ -188,18 +188,14 @@ public final class LogReplay implements EntryConsumer, AutoCloseable {
      *
      * @param skippedEntries is added to the index of the snapshot
      */
-    public SnapshotFile writeIn(
-            final Path folder, final StorageIdentity writer, final long skippedEntries)
+    public SnapshotFile writeIn(final Path folder, final StorageIdentity writer, final long skippedEntries)
             throws IOException {
         final SnapshotStore store =
                 SnapshotStore.open(disk, folder, writer, SnapshotConfig.defaults(), SnapshotStore.NO_LOG);
         // A restored cluster gets new members, so the backup lists only one member: the node that the state comes from.
         final AppliedSnapshot state = apply.state()
                 .snapshots()
-                .beginSnapshot(store.nextHead(
-                        appliedIndex(),
-                        appliedTerm(),
-                        Membership.ofVoters(writer.nodeId())));
+                .beginSnapshot(store.nextHead(appliedIndex(), appliedTerm(), Membership.ofVoters(writer.nodeId())));
         if (state == null) {
             throw new IllegalArgumentException("the state machine does not support snapshots, so it has no backups");
         }

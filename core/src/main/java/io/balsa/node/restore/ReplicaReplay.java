@@ -112,7 +112,11 @@ public final class ReplicaReplay {
 
     /** Returns 0, or the index of a split whose part would be lost. */
     private long tryWrite(
-            final @Nullable SnapshotReader snapshot, final long lastIndex, final Set<Long> refused, final Administrators rule, final Caller caller)
+            final @Nullable SnapshotReader snapshot,
+            final long lastIndex,
+            final Set<Long> refused,
+            final Administrators rule,
+            final Caller caller)
             throws IOException {
         final Path folder = files.folder().resolve("replay");
         final StateMachine machine = source.newMachine();
@@ -131,10 +135,7 @@ public final class ReplicaReplay {
             }
             whyNoBackup = machine.whyNoBackup();
             SnapshotCopy.copy(
-                    files.disk(),
-                    replay.writeIn(folder, files.owner(), 0).path(),
-                    files.backup(),
-                    bytes -> {});
+                    files.disk(), replay.writeIn(folder, files.owner(), 0).path(), files.backup(), bytes -> {});
             return 0;
         }
     }

@@ -449,7 +449,15 @@ public final class BackupProgram {
             final int size,
             final Numbering numbering) {
         final Map<Integer, Path> directories = ClusterRestore.restore(
-                service.localClusters(), disk, backup, target, clusterId, size, DEFAULT_FIRST_PORT, numbering, progress());
+                service.localClusters(),
+                disk,
+                backup,
+                target,
+                clusterId,
+                size,
+                DEFAULT_FIRST_PORT,
+                numbering,
+                progress());
         final long index = SnapshotCopy.describe(disk, backup).head().index();
         if (asJson) {
             out.println(Json.line(Json.of(clusterId, target.path(), directories).put("index", index)));

@@ -107,7 +107,8 @@ final class HostsRestore {
             final PrintWriter err) {
         final int voters = voters(hostCount);
         final LongConsumer progress = new ReadingProgress(err::println);
-        final BackupDigest all = new BackupDigest().add(clusterId, hostCount, voters).add(numbering.digestPart());
+        final BackupDigest all =
+                new BackupDigest().add(clusterId, hostCount, voters).add(numbering.digestPart());
         files.forEach((id, file) -> all.add(id).addState(disk, file.path(), progress));
         final long digest = all.toOrigin();
         final SortedMap<Integer, GroupSummary> groups = new TreeMap<>();

@@ -115,9 +115,10 @@ class KvRenumberingTest {
         final FileDisk disk = new FileDisk();
         final Path backup = folder.resolve("backup");
         try (ReplayedState state = CommandReplay.of(disk, new KvStateMachine(), 7, commands -> {}, bytes -> {})) {
-            final SnapshotReader newest =
-                    SnapshotReader.open(disk, state.write(folder.resolve("newest")).path());
-            SnapshotCopy.copy(disk, newest, backup, head -> head.with(head.maxResponseBytes(), OLD_VERSION), bytes -> {});
+            final SnapshotReader newest = SnapshotReader.open(
+                    disk, state.write(folder.resolve("newest")).path());
+            SnapshotCopy.copy(
+                    disk, newest, backup, head -> head.with(head.maxResponseBytes(), OLD_VERSION), bytes -> {});
         }
         for (final int id : nodeIds) {
             NodeRestore.restore(disk, backup, InProcessNodes.dataDirectory(folder, id), 8, id, nodeIds, bytes -> {});

@@ -71,7 +71,8 @@ class RestoredNumbersTest {
     @Slow
     @ParameterizedTest
     @CsvSource({"true, 3, --nodes 3", "false, 1, --nodes 1 --mark-compacted --bump-revision 1000000000000"})
-    void shouldKeepTheDataAndSkipAllNumbersInEachRestore(final boolean hasHistory, final int size, final String options) {
+    void shouldKeepTheDataAndSkipAllNumbersInEachRestore(
+            final boolean hasHistory, final int size, final String options) {
         final long lease;
         Numbers given;
         try (InProcessNodes nodes = new InProcessNodes(folder.resolve("old"), 7, 1);
