@@ -2,8 +2,9 @@ package io.balsa.apply;
 
 import io.balsa.access.Administrators;
 import io.balsa.access.Caller;
+import io.balsa.client.ClientPort;
 import io.balsa.statemachine.StateMachine;
-import java.util.function.LongFunction;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,7 +22,7 @@ public final class SessionUsers {
     private final int since;
     private final CommandVersion version;
     private final SessionTable sessions;
-    private LongFunction<@Nullable Caller> connections = _ -> Caller.ANONYMOUS;
+    private @Nullable Supplier<ClientPort> port;
     private Administrators administrators = Administrators.DEFAULT;
 
     SessionUsers(final int since, final CommandVersion version, final SessionTable sessions) {
@@ -30,9 +31,9 @@ public final class SessionUsers {
         this.sessions = sessions;
     }
 
-    /** Sets the function that returns the caller of a connection, and the node's rule for them. By default, all callers are anonymous. */
-    public void useConnections(final LongFunction<@Nullable Caller> callerByConnectionId, final Administrators rule) {
-        connections = callerByConnectionId;
+    /** Sets the port that knows the caller of each connection, and the node's rule for them. By default, all callers are anonymous. */
+    public void useConnections(final Supplier<ClientPort> ofClients, final Administrators rule) {
+        port = ofClients;
         administrators = rule;
     }
 
@@ -61,12 +62,11 @@ public final class SessionUsers {
 
     /** Returns the user of a connection; empty if it has none or is closed. */
     String ofConnection(final long connectionId) {
-        final Caller caller = callerOf(connectionId);
-        return caller == null ? "" : caller.user();
+        return port == null ? "" : port.get().userOf(connectionId);
     }
 
     /** Returns null if the connection is closed. */
     public @Nullable Caller callerOf(final long connectionId) {
-        return connections.apply(connectionId);
+        return port == null ? Caller.ANONYMOUS : port.get().callerOf(connectionId);
     }
 }

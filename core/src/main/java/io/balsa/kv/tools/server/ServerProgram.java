@@ -153,7 +153,7 @@ public final class ServerProgram implements Callable<Integer> {
                 "  tls.mode=OFF                      encrypt connections: OFF, OPTIONAL or REQUIRED",
                 "  tls.certificate, tls.key, tls.authorities=FILE    PEM files, see docs/operate/security.md",
                 "  archive.dir=DIR                   keep a copy of the log there, see docs/operate/backups.md",
-                "  admin.users=NAMES                 only on a host: the users that may change its groups",
+                "  admin.users=NAMES                 the client certificates that may administer",
                 "  etcd.port=PORT                    also serve clients of etcd, see docs/build/etcd.md"));
         for (final NodeSetting setting : NodeSetting.values()) {
             lines.add(String.format("  %-33s %s", setting.key() + "=" + setting.defaultValue(), setting.meaning()));
