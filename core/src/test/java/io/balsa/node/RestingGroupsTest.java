@@ -135,6 +135,7 @@ class RestingGroupsTest extends SteppedHosts {
         }
 
         startOnDisk(1);
+        meetTheOthers();
         run(ELECTION_TICKS);
 
         assertThat(hosts.get(1).group(0).status().membership()).isEqualTo(Spin.join(changed));
@@ -277,6 +278,8 @@ class RestingGroupsTest extends SteppedHosts {
 
     @Test
     void shouldKeepItsHeartbeatsForAMemberThatIsARaftNode() {
+        IntStream.of(1, 2).forEach(this::start);
+        meetTheOthers();
         create(1, 1, 2);
         assertRest();
         final int leaderId = leaderId(0);
@@ -410,6 +413,7 @@ class RestingGroupsTest extends SteppedHosts {
             default -> null;
         });
         start(1);
+        meetTheOthers();
         ticksUntil(hosts.get(1).create(0, 1)::isDone);
         ticksUntil(() -> leaderId(0) == 1);
         final NodeStatus status = hosts.get(1).group(0).status();
@@ -449,6 +453,7 @@ class RestingGroupsTest extends SteppedHosts {
     @Test
     void shouldAnswerNoQueryWhileTheEndOfASplitHasNoRoom() {
         startOnDisk(1);
+        meetTheOthers();
         ticksUntil(hosts.get(1).create(0, 1)::isDone);
         ticksUntil(() -> leaderId(0) == 1);
         try (Client client = new Client()) {
@@ -501,6 +506,7 @@ class RestingGroupsTest extends SteppedHosts {
     void shouldStartANewReplicaWhenItsFolderHasRoom(final boolean failsInMachine) {
         refused = (hostId, call) -> failsInMachine && call.equals("open");
         startOnDisk(1);
+        meetTheOthers();
         run(ELECTION_TICKS);
         disks[0].leaveRoom(failsInMachine ? Long.MAX_VALUE : 0);
         final CompletableFuture<Void> created = hosts.get(1).create(0, 1);

@@ -101,6 +101,18 @@ abstract class SteppedHosts {
         ticksUntil(() -> created.stream().allMatch(CompletableFuture::isDone));
     }
 
+    /** Lets the running hosts meet the others, so that they may create groups. The others then stop, and lose their files. */
+    void meetTheOthers() {
+        final int[] otherIds =
+                IntStream.of(1, 2, 3).filter(id -> !hosts.containsKey(id)).toArray();
+        IntStream.of(otherIds).forEach(this::start);
+        running().map(RaftHost::initCluster).toList().forEach(begun -> ticksUntil(begun::isDone));
+        for (final int hostId : otherIds) {
+            kill(hostId);
+            disks[hostId - 1] = new SimDisk();
+        }
+    }
+
     NodeConfig config(final int hostId) {
         return settings.apply(NodeConfig.builder()
                         .clusterId(1)
