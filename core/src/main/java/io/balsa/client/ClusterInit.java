@@ -31,8 +31,9 @@ public final class ClusterInit {
         }
 
         List<String> addressesAt(final Stage stage) {
-            return answers.keySet().stream()
-                    .filter(address -> answers.get(address).stage() == stage)
+            return answers.entrySet().stream()
+                    .filter(answer -> answer.getValue().stage() == stage)
+                    .map(Map.Entry::getKey)
                     .toList();
         }
 
