@@ -218,8 +218,8 @@ public final class SetupCommand implements Runnable {
     private void adviseOn(
             final SetupFolder folder, final SetupPlan plan, final List<Member> named, final boolean isNewCluster) {
         if (!named.isEmpty()) {
-            out.println("\nCopy each machine's folder to that machine, and run there:");
-            out.println("  sudo balsa install " + folder.of(named.getFirst()).getFileName());
+            out.println("\nCopy the package and each machine's folder to that machine, and run there:");
+            out.println("  sudo PACKAGE/bin/balsa install " + folder.of(named.getFirst()).getFileName());
         }
         if (!userNames().isEmpty()) {
             out.println("\nTo act as " + userNames().getFirst() + ":");
