@@ -23,8 +23,9 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "setup",
         sortOptions = false,
-        description = "Write the certificates and the settings of a cluster on several machines: one folder for each"
-                + " machine and each user. Run it again for further ones. It never changes a folder that it has written.",
+        description =
+                "Write the certificates and the settings of a cluster on several machines: one folder for each"
+                        + " machine and each user. Run it again for further ones. It never changes a folder that it has written.",
         footer = {
             "",
             "  balsa setup --admin anna 10.0.0.1 10.0.0.2 10.0.0.3",
@@ -51,11 +52,7 @@ public final class SetupCommand implements Runnable {
             description = "A user who may administer the cluster. The first run needs at least one.")
     private List<String> administrators = new ArrayList<>();
 
-    @Option(
-            names = "--user",
-            paramLabel = "NAME",
-            split = ",",
-            description = "A further user, such as an application.")
+    @Option(names = "--user", paramLabel = "NAME", split = ",", description = "A further user, such as an application.")
     private List<String> users = new ArrayList<>();
 
     @Option(names = "--ranges", description = "In the first run: the machines are hosts of the range store.")
@@ -141,7 +138,9 @@ public final class SetupCommand implements Runnable {
                 addresses,
                 administrators,
                 further);
-        Stream.concat(plan.firstMembers().stream().map(folder::of), userNames().stream().map(folder::ofUser))
+        Stream.concat(
+                        plan.firstMembers().stream().map(folder::of),
+                        userNames().stream().map(folder::ofUser))
                 .filter(SetupFolder::isWritten)
                 .findFirst()
                 .ifPresent(foreign -> {
@@ -219,7 +218,8 @@ public final class SetupCommand implements Runnable {
             final SetupFolder folder, final SetupPlan plan, final List<Member> named, final boolean isNewCluster) {
         if (!named.isEmpty()) {
             out.println("\nCopy the package and each machine's folder to that machine, and run there:");
-            out.println("  sudo PACKAGE/bin/balsa install " + folder.of(named.getFirst()).getFileName());
+            out.println("  sudo PACKAGE/bin/balsa install "
+                    + folder.of(named.getFirst()).getFileName());
         }
         if (!userNames().isEmpty()) {
             out.println("\nTo act as " + userNames().getFirst() + ":");

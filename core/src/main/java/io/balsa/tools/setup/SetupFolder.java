@@ -90,7 +90,8 @@ final class SetupFolder {
     /** Records the plan. The authority comes first, so a plan without one shows that it was taken away. */
     void store(final SetupPlan plan) throws IOException {
         // The time tells the authorities of one cluster apart while the operator replaces one.
-        final String name = "Balsa cluster " + plan.clusterId() + " " + Instant.now().truncatedTo(ChronoUnit.SECONDS);
+        final String name =
+                "Balsa cluster " + plan.clusterId() + " " + Instant.now().truncatedTo(ChronoUnit.SECONDS);
         authority.createIfMissing(name, validFor(AUTHORITY_DAYS));
         write(planFile(), "Each further machine gets these settings, except for setup.*", plan.toSettings());
     }

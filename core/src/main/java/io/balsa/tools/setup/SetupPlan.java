@@ -122,7 +122,8 @@ record SetupPlan(Store store, Map<String, String> shared, NavigableMap<Integer, 
                     ? Integer.parseInt(parts.group(1))
                     : idAt(address).orElse(lastId + 1);
             if (named.stream()
-                    .anyMatch(other -> other.nodeId() == nodeId || other.address().equals(address))) {
+                    .anyMatch(
+                            other -> other.nodeId() == nodeId || other.address().equals(address))) {
                 throw new IllegalArgumentException(
                         "a machine or an id is named twice: " + text + "; name each machine once");
             }

@@ -46,7 +46,8 @@ class SetupCommandTest {
     private String run(final String folder, final String words) {
         final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         final PrintStream out = new PrintStream(bytes, true, UTF_8);
-        final String[] arguments = Stream.concat(Stream.of("--dir", place.resolve(folder) + ""), Stream.of(words.split(" ")))
+        final String[] arguments = Stream.concat(
+                        Stream.of("--dir", place.resolve(folder) + ""), Stream.of(words.split(" ")))
                 .toArray(String[]::new);
         final int exitCode = CommandLines.run(
                 CommandLines.of(new SetupCommand(out)).setErr(new PrintWriter(out, true, UTF_8)), out, arguments);
@@ -106,7 +107,9 @@ class SetupCommandTest {
         before.keySet().removeIf(file -> file.endsWith("setup.properties") || file.endsWith("LOCK"));
 
         assertThat(run("a", "--admin anna 10.0.0.1")).startsWith("0 ").contains("exists, and stays as it is");
-        assertThat(run("a", "db-2.example.org --user authority")).startsWith("0 ").contains("cluster add 2");
+        assertThat(run("a", "db-2.example.org --user authority"))
+                .startsWith("0 ")
+                .contains("cluster add 2");
 
         assertThat(contents()).containsAllEntriesOf(before);
         final String clusterId = settings("a/node-1/node.properties").getProperty("cluster.id");

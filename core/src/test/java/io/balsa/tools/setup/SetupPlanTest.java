@@ -41,7 +41,13 @@ class SetupPlanTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"a a, named twice", "4=a 4=b, named twice", "a:7400, not a machine", "fd00::4, brackets", "a/b, not a host"})
+    @CsvSource({
+        "a a, named twice",
+        "4=a 4=b, named twice",
+        "a:7400, not a machine",
+        "fd00::4, brackets",
+        "a/b, not a host"
+    })
     void shouldRefuseAWrongListOfMachines(final String addresses, final String message) {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> plan.resolve(List.of(addresses.split(" "))))

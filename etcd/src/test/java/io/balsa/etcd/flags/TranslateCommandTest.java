@@ -129,7 +129,8 @@ final class TranslateCommandTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"--listen-peer-urls=http://[::]:9", "--listen-client-urls=http://127.0.0.1:9,http://0.0.0.0:9"})
+    @ValueSource(
+            strings = {"--listen-peer-urls=http://[::]:9", "--listen-client-urls=http://127.0.0.1:9,http://0.0.0.0:9"})
     void shouldLeaveItToTheOperatorToTrustTheNetwork(final String flag) throws IOException {
         assertThat(translate(Map.of(), "--", flag)).doesNotContainKey("network.trusted");
         assertThat(errors.toString()).contains("does not start with plain ports");
