@@ -8,6 +8,7 @@ import io.balsa.disk.WholeFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -80,7 +81,7 @@ public final class QuarantineMark {
     synchronized void write() throws IOException {
         final long wanted = index;
         if (wanted != 0) {
-            WholeFile.replace(disk, path(), file -> file.write(0, UTF_8.encode(TEXT.formatted(wanted))));
+            WholeFile.replace(disk, path(), file -> file.write(0, UTF_8.encode(String.format(Locale.ROOT, TEXT, wanted))));
         } else if (disk.exists(path())) {
             disk.delete(path());
             disk.syncDirectory(directory);

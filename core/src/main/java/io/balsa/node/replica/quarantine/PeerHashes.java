@@ -13,7 +13,7 @@ import org.agrona.collections.Int2ObjectHashMap;
 public final class PeerHashes {
     private static final int KEPT = 64;
 
-    private static final class Ring {
+    private static final class RecentHashes {
         private final long[] indexes = new long[KEPT];
         private final long[] hashes = new long[KEPT];
         private int newestSlot;
@@ -28,23 +28,23 @@ public final class PeerHashes {
         }
     }
 
-    private final Int2ObjectHashMap<Ring> rings = new Int2ObjectHashMap<>();
+    private final Int2ObjectHashMap<RecentHashes> byPeerId = new Int2ObjectHashMap<>();
     private final long[] values = new long[Long.SIZE];
     /** All indexes up to this one have a verdict, or will get none. */
     private long judgedIndex;
 
     /** Adds the hash of a peer with the same log and the same command version. */
     public void add(final int peerId, final long index, final long hash) {
-        final Ring ring = rings.computeIfAbsent(peerId, _ -> new Ring());
-        if (index > ring.indexes[ring.newestSlot]) {
-            ring.newestSlot = (ring.newestSlot + 1) % KEPT;
-            ring.indexes[ring.newestSlot] = index;
-            ring.hashes[ring.newestSlot] = hash;
+        final RecentHashes recent = byPeerId.computeIfAbsent(peerId, _ -> new RecentHashes());
+        if (index > recent.indexes[recent.newestSlot]) {
+            recent.newestSlot = (recent.newestSlot + 1) % KEPT;
+            recent.indexes[recent.newestSlot] = index;
+            recent.hashes[recent.newestSlot] = hash;
         }
     }
 
     public void forget(final int peerId) {
-        rings.remove(peerId);
+        byPeerId.remove(peerId);
     }
 
     /** Passes each new verdict on a hash of this replica to the quarantine, the oldest first. */
@@ -53,8 +53,8 @@ public final class PeerHashes {
             final long hash = own.at(index);
             long knownMask = 0;
             for (int slot = 0; slot < members.memberCount(); slot++) {
-                final Ring ring = rings.get(members.memberAt(slot));
-                values[slot] = ring == null ? StateHashes.NONE : ring.at(index);
+                final RecentHashes recent = byPeerId.get(members.memberAt(slot));
+                values[slot] = recent == null ? StateHashes.NONE : recent.at(index);
                 knownMask |= StateHashes.areComparable(hash, values[slot]) ? 1L << slot : 0;
             }
             final Verdict verdict = Verdict.of(members, hash, knownMask, values);
