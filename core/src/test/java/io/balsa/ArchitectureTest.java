@@ -72,7 +72,18 @@ class ArchitectureTest {
 
     private static final Map<String, List<String>> ALLOWED = Map.ofEntries(
             entry("access", List.of("tls")),
-            entry("apply", List.of("access", "client", "codec", "disk", "log", "monitoring", "pool", "snapshot", "statemachine")),
+            entry(
+                    "apply",
+                    List.of(
+                            "access",
+                            "client",
+                            "codec",
+                            "disk",
+                            "log",
+                            "monitoring",
+                            "pool",
+                            "snapshot",
+                            "statemachine")),
             entry("archive", List.of("codec", "disk", "log", "snapshot")),
             entry(
                     "backup",

@@ -65,9 +65,7 @@ public final class FoundingProof {
     /** Returns what this node has seen, and remembers a proof. Only for a node that {@link #isEmpty}. */
     public Verdict check() {
         final Verdict verdict = judge(
-                !lostEntries.mayVoteFor(0) || state.origins().hasAnyPeerLog(),
-                !isProven && isAnySilent(),
-                lacksOrder);
+                !lostEntries.mayVoteFor(0) || state.origins().hasAnyPeerLog(), !isProven && isAnySilent(), lacksOrder);
         isProven = verdict == Verdict.PROVEN;
         return verdict;
     }

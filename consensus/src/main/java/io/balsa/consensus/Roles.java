@@ -305,7 +305,8 @@ final class Roles {
             if (firstElection != null && firstElection.isDelayed()) {
                 return;
             }
-            // Without the proof, the timer starts again. Otherwise all members would campaign when the last one answers.
+            // Without the proof, the timer starts again. Otherwise all members would campaign when the last one
+            // answers.
             if (isPromotable() && !isFirstElectionDelayed()) {
                 campaign(state.config().preVote(), false);
             } else {

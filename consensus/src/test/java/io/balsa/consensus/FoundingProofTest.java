@@ -14,8 +14,7 @@ class FoundingProofTest {
     private static final OriginReport WITH_LOG = new OriginReport(7, 1, 1, true, 0);
 
     private final Raft raft = new Raft(
-            RaftConfig.builder(1).ticks(ELECTION_TICKS, 1).build(),
-            RecoveredState.empty(Membership.ofVoters(1, 2, 3)));
+            RaftConfig.builder(1).ticks(ELECTION_TICKS, 1).build(), RecoveredState.empty(Membership.ofVoters(1, 2, 3)));
     private final FoundingProof proof = raft.demandFoundingProof();
 
     @ParameterizedTest

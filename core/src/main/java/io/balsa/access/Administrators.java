@@ -44,7 +44,8 @@ public record Administrators(List<String> names, TlsMode tls) {
         return switch (caller.kind()) {
             case CLIENT -> !caller.user().isEmpty() && !caller.user().equals(EVERYONE) && names.contains(caller.user());
             case MEMBER -> true;
-            // Such a client shows the node's certificate to the other nodes. Its rights must not depend on which node leads.
+            // Such a client shows the node's certificate to the other nodes. Its rights must not depend on which node
+            // leads.
             case OWN_PROCESS -> tls != TlsMode.OFF;
         };
     }

@@ -173,7 +173,8 @@ public final class OwnedState {
     }
 
     /** Asks the rule, and then {@link StateMachine#checkAdministrator}, which may refuse further callers. */
-    public @Nullable String whyNoAdministrator(final Administrators rule, final Caller sender, final byte[] credentials) {
+    public @Nullable String whyNoAdministrator(
+            final Administrators rule, final Caller sender, final byte[] credentials) {
         final StateGuard guard = state.rights.machine();
         final Caller caller = guard != null && guard.isOfMember(credentials) ? Caller.MEMBER : sender;
         final Login login = guard == null ? Login.NO_USERS : guard.loginOf(caller.user(), credentials, timeMs());

@@ -94,7 +94,9 @@ record GroupRecovery(Disk disk, RestoreCalls hosts, Consumer<String> notes) {
                         + (isQuarantined(each) ? ", is quarantined" : "")));
         final long lastIndex = markOf(best).lastIndex();
         final Set<Integer> lostIds = new TreeSet<>(best.voters());
-        survivors.stream().filter(each -> !markOf(each).hasLoss() && !isQuarantined(each)).forEach(each -> lostIds.remove(each.hostId()));
+        survivors.stream()
+                .filter(each -> !markOf(each).hasLoss() && !isQuarantined(each))
+                .forEach(each -> lostIds.remove(each.hostId()));
         lines.add("The backup gets the log of host " + best.hostId() + " up to entry " + lastIndex
                 + ". Its last commands may never have been acknowledged.");
         // A stopped replica does not report its voters.

@@ -70,7 +70,8 @@ public final class ClusterInit {
         final Set<String> told = new HashSet<>();
         boolean hasOrdered = false;
         while (true) {
-            final Round round = ask(config.members().stream().map(MemberAddress::toString).toList(), false);
+            final Round round =
+                    ask(config.members().stream().map(MemberAddress::toString).toList(), false);
             refuseIfExisting(round);
             if (round.isDone()) {
                 return hasOrdered;
@@ -122,8 +123,7 @@ public final class ClusterInit {
                 hasGroups |= probe.hasGroups();
                 // An older release rejects the call. It needs no order, and may have data.
                 answers.put(
-                        address,
-                        answer.status() == ResponseStatus.OK ? Status.decode(answer.text()) : Status.FOUNDED);
+                        address, answer.status() == ResponseStatus.OK ? Status.decode(answer.text()) : Status.FOUNDED);
             } catch (final ConnectionRefusedException e) {
                 throw e;
             } catch (final ClientException e) {

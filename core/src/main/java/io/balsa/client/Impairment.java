@@ -33,7 +33,8 @@ public record Impairment(Cause cause, long durationMs) {
          */
         FULL_STATE("rejects writes, because its state is full or has an alarm, or its restore is unfinished"),
         /** The state of the replica differs from that of the other members. It answers no client and does not lead, but still votes. */
-        DIFFERENT_STATE("quarantined, because its state differs from that of the others (replace it while all others run)");
+        DIFFERENT_STATE(
+                "quarantined, because its state differs from that of the others (replace it while all others run)");
 
         private final String text;
 

@@ -52,7 +52,8 @@ public final class OwnerOnly {
             // A mounted volume often belongs to root, and admits this user through its group.
             if (found.contains(PosixFilePermission.OTHERS_EXECUTE)) {
                 throw new IOException(
-                        "every user could read the data in this folder, and its mode cannot be changed: folder=" + directory
+                        "every user could read the data in this folder, and its mode cannot be changed: folder="
+                                + directory
                                 + "; run chmod o-rwx as its owner, or name a folder that belongs to this user",
                         e);
             }

@@ -87,9 +87,10 @@ public final class ListenAddress {
         if (address.isLoopbackAddress() || isAuthenticated || config.isOn(NodeSetting.NETWORK_TRUSTED)) {
             return address;
         }
-        throw new IllegalArgumentException("everyone who can reach this machine could read and change all data: address="
-                + address.getHostAddress() + ", " + setting + "; " + advice
-                + ", or set network.trusted=1 if only trusted machines can reach this address");
+        throw new IllegalArgumentException(
+                "everyone who can reach this machine could read and change all data: address="
+                        + address.getHostAddress() + ", " + setting + "; " + advice
+                        + ", or set network.trusted=1 if only trusted machines can reach this address");
     }
 
     /** Warns of addresses in the members list that work on one machine, but not in a cluster on several. */

@@ -222,7 +222,8 @@ class MachineEnvironment implements Environment {
 
     private GatewayConfig gatewayConfig(final NodeConfig config, final long gatewayId) {
         final GatewayConfig.Builder builder = GatewayConfig.builder(
-                        new InetSocketAddress(listenAddress(config), config.listening().clientPort()),
+                        new InetSocketAddress(
+                                listenAddress(config), config.listening().clientPort()),
                         config.clusterId(),
                         config.nodeId(),
                         gatewayId)

@@ -81,7 +81,8 @@ public final class QuarantineMark {
     synchronized void write() throws IOException {
         final long wanted = index;
         if (wanted != 0) {
-            WholeFile.replace(disk, path(), file -> file.write(0, UTF_8.encode(String.format(Locale.ROOT, TEXT, wanted))));
+            WholeFile.replace(
+                    disk, path(), file -> file.write(0, UTF_8.encode(String.format(Locale.ROOT, TEXT, wanted))));
         } else if (disk.exists(path())) {
             disk.delete(path());
             disk.syncDirectory(directory);

@@ -64,13 +64,15 @@ public final class ClusterTls {
      * Adds TLS to the settings of a node, if its cluster uses TLS. Issues the node's certificate if necessary. The certificate of the
      * commands becomes an administrator.
      */
-    public static void addTo(final Properties settings, final Path clusterFolder, final long clusterId, final int nodeId) {
+    public static void addTo(
+            final Properties settings, final Path clusterFolder, final long clusterId, final int nodeId) {
         if (exists(clusterFolder)) {
             settings.putAll(new TestAuthority(clusterFolder.resolve(FOLDER))
                     .node(TlsMode.REQUIRED, clusterId, nodeId)
                     .toProperties());
             final String named = settings.getProperty("admin.users", CLIENT);
-            settings.setProperty("admin.users", List.of(named.split(",", -1)).contains(CLIENT) ? named : named + "," + CLIENT);
+            settings.setProperty(
+                    "admin.users", List.of(named.split(",", -1)).contains(CLIENT) ? named : named + "," + CLIENT);
         }
     }
 

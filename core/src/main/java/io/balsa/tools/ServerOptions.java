@@ -88,7 +88,8 @@ public final class ServerOptions {
         if (hasId) {
             return config;
         }
-        final long storedId = ServerProcess.started(() -> DataDirectory.clusterIdIn(new FileDisk(), config.dataDirectory()));
+        final long storedId =
+                ServerProcess.started(() -> DataDirectory.clusterIdIn(new FileDisk(), config.dataDirectory()));
         put(complete, "cluster.id", storedId == 0 ? DefaultClusterId.of(config, listening) : storedId);
         return parser.apply(complete);
     }

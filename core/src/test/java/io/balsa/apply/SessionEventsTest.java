@@ -165,7 +165,8 @@ class SessionEventsTest {
         final SessionEvents events = new SessionEvents(
                 sessions, new MachineCalls(new JournalMachine(), new CallScratch(1), new ApplyProgress()));
         final AtomicBoolean isQuarantined = new AtomicBoolean();
-        final EventSender eventSender = new EventSender(sessions, events, new EgressRing(4096), 100, isQuarantined::get);
+        final EventSender eventSender =
+                new EventSender(sessions, events, new EgressRing(4096), 100, isQuarantined::get);
         sessions.open(1, 1, 1, 0);
         eventSender.ask(CONNECTION, 1, 1, 0);
         eventSender.run(new WorkLimit(9));

@@ -82,7 +82,13 @@ class BlockedCallsTest {
     private HttpPage page(final String path) {
         final NodeConfig config = SteppedCluster.config(1).build();
         final NodePages pages = new NodePages(
-                config, new PublishedStatus(config, clock), blocked, () -> unansweredTicks, () -> null, FoundingDesk.NONE, List.of());
+                config,
+                new PublishedStatus(config, clock),
+                blocked,
+                () -> unansweredTicks,
+                () -> null,
+                FoundingDesk.NONE,
+                List.of());
         return Objects.requireNonNull(pages.all().get(path)).get();
     }
 }

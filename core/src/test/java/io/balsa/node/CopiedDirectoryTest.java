@@ -53,7 +53,8 @@ class CopiedDirectoryTest {
                 RaftNode second = node(config(2).members(members[0]).advertise(members[1].address()))) {
             Spin.join(first.submit(CountingMachine.ADD));
             Spin.poll(() -> first.addresses().members().size() == 2);
-            Spin.join(first.changeMembership(MembershipChange.builder().addVoter(2).build()));
+            Spin.join(first.changeMembership(
+                    MembershipChange.builder().addVoter(2).build()));
             Spin.join(second.submit(CountingMachine.ADD));
         }
 

@@ -95,7 +95,8 @@ class FoundingTest {
         Spin.join(first.initCluster());
         final RaftNode second = node(config(2, 1));
         Spin.poll(() -> first.addresses().members().size() == 2);
-        Spin.join(first.changeMembership(MembershipChange.builder().addLearner(2).build()));
+        Spin.join(
+                first.changeMembership(MembershipChange.builder().addLearner(2).build()));
         Spin.poll(() -> second.appliedIndex() == first.appliedIndex());
         first.close();
 

@@ -169,8 +169,8 @@ class QuarantineTest {
         quarantine(3);
         cluster.cutOff(2, true);
         write(40, new byte[30_000]);
-        cluster.await(() -> cluster.node(3).status().firstIndex()
-                > cluster.node(2).status().lastIndex() + 1);
+        cluster.await(() ->
+                cluster.node(3).status().firstIndex() > cluster.node(2).status().lastIndex() + 1);
 
         final List<Long> toldTerms = new ArrayList<>();
         cluster.node(3).addLeadershipListener(new LeadershipListener() {
@@ -216,8 +216,7 @@ class QuarantineTest {
         for (int round = 0; round < 5; round++) {
             final long sessionId = cluster.open();
             final int leaderId = leaderId();
-            IntStream.rangeClosed(1, 40)
-                    .forEach(sequence -> cluster.send(leaderId, sessionId, sequence, COMMAND));
+            IntStream.rangeClosed(1, 40).forEach(sequence -> cluster.send(leaderId, sessionId, sequence, COMMAND));
             run(2);
 
             assertThat(quarantinedIds()).hasSizeLessThan(2);

@@ -46,7 +46,13 @@ class QuarantinedGroupTest extends SplittingHosts {
         wrongId = hosts.leader(0).status().leaderId();
         parents.get(wrongId).coins = 8;
         Spin.until(() -> Spin.join(send(0, Kind.ADD, 0)) != null
-                && hosts.host(wrongId).group(0).replica().local().store().quarantine().isSet());
+                && hosts.host(wrongId)
+                        .group(0)
+                        .replica()
+                        .local()
+                        .store()
+                        .quarantine()
+                        .isSet());
     }
 
     @Test
@@ -107,7 +113,8 @@ class QuarantinedGroupTest extends SplittingHosts {
     }
 
     private boolean isQuarantined(final int groupId) {
-        final Impairment impairment = hosts.host(wrongId).group(groupId).status().impairment();
+        final Impairment impairment =
+                hosts.host(wrongId).group(groupId).status().impairment();
         return impairment != null && impairment.cause() == Impairment.Cause.DIFFERENT_STATE;
     }
 }

@@ -84,8 +84,8 @@ class WrappedStoreTest {
 
         try (Stream<Path> files = Files.walk(directory)) {
             assertThat(files.filter(Files::isRegularFile))
-                    .allSatisfy(file ->
-                            assertThat(Files.readString(file, ISO_8859_1)).doesNotContain(new String(token, ISO_8859_1)));
+                    .allSatisfy(file -> assertThat(Files.readString(file, ISO_8859_1))
+                            .doesNotContain(new String(token, ISO_8859_1)));
         }
     }
 

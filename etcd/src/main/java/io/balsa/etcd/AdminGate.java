@@ -53,9 +53,10 @@ final class AdminGate {
                     "Maintenance/Hash",
                     "Maintenance/HashKV" -> method;
             case "Maintenance/Alarm" ->
-                method.after((call, request) -> request instanceof AlarmRequest alarm && alarm.action() == AlarmAction.GET
-                        ? ADMITTED
-                        : admit(call, Scope.STORE, ReadMode.LINEARIZABLE));
+                method.after(
+                        (call, request) -> request instanceof AlarmRequest alarm && alarm.action() == AlarmAction.GET
+                                ? ADMITTED
+                                : admit(call, Scope.STORE, ReadMode.LINEARIZABLE));
             case "Maintenance/Defragment" -> method.after((call, _) -> admit(call, Scope.GROUP, ReadMode.LOCAL));
             case String name
             when name.equals("KV/Compact") || name.startsWith("Auth/") ->
@@ -94,7 +95,8 @@ final class AdminGate {
             throw EtcdError.PERMISSION_DENIED.exception();
         }
         final String refusal = rule.refusal(call.caller(), login);
-        // A client that compacts in the background, such as kube-apiserver, would otherwise let the store fill up unnoticed.
+        // A client that compacts in the background, such as kube-apiserver, would otherwise let the store fill up
+        // unnoticed.
         if (Long.bitCount(refusals.incrementAndGet()) == 1) {
             LOGGER.log(System.Logger.Level.WARNING, "etcd.port refuses a call, because " + refusal);
         }

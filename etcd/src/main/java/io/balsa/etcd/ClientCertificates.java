@@ -58,7 +58,10 @@ final class ClientCertificates {
 
     /** Returns the step that prepares a new connection. It encrypts the connection unless {@code tls} is null. */
     static Consumer<Channel> securing(
-            final @Nullable ServerTls tls, final KvStateMachine store, final RetiredTokens retired, final long clusterId) {
+            final @Nullable ServerTls tls,
+            final KvStateMachine store,
+            final RetiredTokens retired,
+            final long clusterId) {
         final Consumer<Channel> dating =
                 channel -> channel.attr(RETIRED).set(KvCallers.of(store).hasOldTokens() ? null : retired);
         return tls == null ? dating : dating.andThen(new ClientCertificates(tls, store, clusterId)::secure);
@@ -102,7 +105,9 @@ final class ClientCertificates {
             final String user = caller.user();
             channel.attr(CALLER).set(caller);
             channel.attr(TOKEN)
-                    .set(() -> user.equals(CertificateUser.NONE) ? null : KvCallers.of(store).gatewayToken(user));
+                    .set(() -> user.equals(CertificateUser.NONE)
+                            ? null
+                            : KvCallers.of(store).gatewayToken(user));
         } catch (final SSLPeerUnverifiedException e) {
             // The port also accepts a login in place of a certificate, see LoginGate.
         }

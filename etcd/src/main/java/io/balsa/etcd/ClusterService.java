@@ -209,8 +209,7 @@ final class ClusterService {
                                 .toList()));
     }
 
-    private CompletableFuture<MembersResponse> promote(
-            final ApiCall<?> call, final MemberPromoteRequest request) {
+    private CompletableFuture<MembersResponse> promote(final ApiCall<?> call, final MemberPromoteRequest request) {
         final int nodeId = nodeId(request.id());
         if (!node.status().membership().isLearner(nodeId)) {
             throw EtcdError.MEMBER_NOT_LEARNER.exception();
@@ -258,8 +257,7 @@ final class ClusterService {
         return memberId == (int) memberId && node.status().membership().contains((int) memberId);
     }
 
-    private CompletableFuture<Void> change(
-            final ApiCall<?> call, final ClusterOperation operation, final int nodeId) {
+    private CompletableFuture<Void> change(final ApiCall<?> call, final ClusterOperation operation, final int nodeId) {
         return administer(call, config -> ClusterChange.send(config, operation, nodeId))
                 .thenAccept(members -> {});
     }

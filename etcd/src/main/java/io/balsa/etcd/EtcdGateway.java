@@ -155,7 +155,12 @@ public final class EtcdGateway implements KvGateway {
                     new EtcdMetrics(node, stateMachine, store, maintenance.alarms(), absence, members, methods);
             final Map<String, HttpPage.Source> pages = new HealthService(node, store, maintenance.alarms()).pages();
             pages.put("/metrics", query -> CompletableFuture.completedFuture(metrics.page()));
-            server = openPorts(settings, addresses, ClientCertificates.securing(tls, stateMachine, access.retired(), node.config().clusterId()), pages);
+            server = openPorts(
+                    settings,
+                    addresses,
+                    ClientCertificates.securing(
+                            tls, stateMachine, access.retired(), node.config().clusterId()),
+                    pages);
             final AutoCompaction compaction = new AutoCompaction(settings.keptS(), settings.keptRevisions());
             final Runnable tick = () -> {
                 absence.tick();

@@ -37,9 +37,7 @@ final class LoginGate {
         }
         final String token = call.token();
         if (token == null) {
-            throw callers.isEnabled()
-                    ? EtcdError.USER_EMPTY.exception()
-                    : NO_CERTIFICATE.asRuntimeException();
+            throw callers.isEnabled() ? EtcdError.USER_EMPTY.exception() : NO_CERTIFICATE.asRuntimeException();
         }
         if (!callers.isEnabled() || !callers.knows(Tokens.parse(token))) {
             throw EtcdError.INVALID_AUTH_TOKEN.exception();

@@ -71,7 +71,8 @@ final class SnapshotStream implements ApiCall.Listener<SnapshotRequest> {
         isRequested = true;
         final CompletionStage<Status> ended = end;
         ended.exceptionally(EtcdError::statusOf).thenAccept(this::finish);
-        final CompletableFuture<Long> newest = store.query(KvLogins.asThisProcess(KvState.toQuery()), ReadMode.LINEARIZABLE)
+        final CompletableFuture<Long> newest = store.query(
+                        KvLogins.asThisProcess(KvState.toQuery()), ReadMode.LINEARIZABLE)
                 .thenApply(KvResponses::revision)
                 .exceptionally(_ -> UNCONFIRMED)
                 .completeOnTimeout(UNCONFIRMED, MAJORITY_TIMEOUT_MS, TimeUnit.MILLISECONDS);
@@ -83,9 +84,11 @@ final class SnapshotStream implements ApiCall.Listener<SnapshotRequest> {
         final NodeStatus status = node.status();
         if (status.leaderId() == 0 || state.revision() < newestRevision) {
             throw Status.FAILED_PRECONDITION
-                    .withDescription("balsa: no majority confirms the state of this node, so a snapshot could lack writes:"
-                            + " leaderId=" + status.leaderId() + ", revision=" + state.revision()
-                            + "; wait for a leader, ask another node, or use " + PathText.command("backup recover"))
+                    .withDescription(
+                            "balsa: no majority confirms the state of this node, so a snapshot could lack writes:"
+                                    + " leaderId=" + status.leaderId() + ", revision=" + state.revision()
+                                    + "; wait for a leader, ask another node, or use "
+                                    + PathText.command("backup recover"))
                     .asRuntimeException();
         }
         return gate.admit(call, Scope.GROUP, ReadMode.LOCAL);
@@ -125,7 +128,8 @@ final class SnapshotStream implements ApiCall.Listener<SnapshotRequest> {
             final String token = call.token();
             final long length = database.length();
             while (offset < length && call.isReady(BLOB_LENGTH)) {
-                if (!gate.isNamedOrMember(call) && !KvCallers.of(state).isRoot(token == null ? null : store.tokenFor(Tokens.parse(token)))) {
+                if (!gate.isNamedOrMember(call)
+                        && !KvCallers.of(state).isRoot(token == null ? null : store.tokenFor(Tokens.parse(token)))) {
                     end.completeExceptionally(EtcdError.PERMISSION_DENIED.exception());
                     return;
                 }

@@ -63,7 +63,9 @@ final class AccessMatrixTest {
     void shouldHaveARowForEachMethod() {
         try (GatewayNode node = GatewayNode.start(folder);
                 AccessProbe probe = new AccessProbe(node, PATIENT)) {
-            assertThat(AccessTable.ETCD.stream().map(row -> AccessTable.method(node.methods(), row.name()).name()))
+            assertThat(AccessTable.ETCD.stream()
+                            .map(row -> AccessTable.method(node.methods(), row.name())
+                                    .name()))
                     .hasSameElementsAs(
                             node.methods().stream().map(ApiMethod::name).toList());
 
@@ -227,7 +229,10 @@ final class AccessMatrixTest {
                 all.add(new Request(name, row.level(), token -> probe.store(row.request(), null, token)));
             }
         }
-        all.add(new Request("read snapshot", Level.ROOT, token -> probe.readSnapshot(node.node().status().snapshotIndex(), token)));
+        all.add(new Request(
+                "read snapshot",
+                Level.ROOT,
+                token -> probe.readSnapshot(node.node().status().snapshotIndex(), token)));
         all.add(new Request("take snapshot", Level.ROOT, probe::takeSnapshot));
         for (final ClusterOperation operation : EnumSet.complementOf(EnumSet.of(ClusterOperation.NULL_VAL))) {
             all.add(new Request(operation.name(), Level.ROOT, token -> probe.change(operation, token)));

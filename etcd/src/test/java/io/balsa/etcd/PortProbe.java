@@ -65,7 +65,8 @@ final class PortProbe {
         if (!files.isEmpty()) {
             builder.keyManager(new File(files.getProperty("tls.certificate")), new File(files.getProperty("tls.key")));
         }
-        context = (JdkSslContext) GrpcSslContexts.configure(builder, SslProvider.JDK).build();
+        context = (JdkSslContext)
+                GrpcSslContexts.configure(builder, SslProvider.JDK).build();
         config = config().build();
     }
 
@@ -112,8 +113,9 @@ final class PortProbe {
                 .oldestVersion(ProtocolVersions.SPOKEN.oldest())
                 .newestVersion(ProtocolVersions.SPOKEN.newest());
         WireFrame.seal(frame, 0, frame.capacity() - WireFrame.HEADER_LENGTH, 0, new FrameChecksum());
-        final SocketFactory sockets =
-                tls == TlsConfig.OFF ? SocketFactory.getDefault() : context.context().getSocketFactory();
+        final SocketFactory sockets = tls == TlsConfig.OFF
+                ? SocketFactory.getDefault()
+                : context.context().getSocketFactory();
         try (Socket socket = sockets.createSocket("127.0.0.1", server.port(Port.PEER))) {
             socket.getOutputStream().write(frame.byteArray());
             final byte[] head = socket.getInputStream().readNBytes(PeerMessage.BLOCK_OFFSET);
@@ -135,7 +137,8 @@ final class PortProbe {
             case "TakeSnapshot" -> SnapshotRequest.send(ofGroup);
             case "ReadSnapshot" -> probe(probe -> probe.readSnapshot(UNKNOWN_ID, 0, TIMEOUT));
             case "ChangeCluster" ->
-                ClusterChange.send(ofGroup, ClusterOperation.valueOf(name[1]), name[1].equals("REMOVE") ? UNKNOWN_ID : 1);
+                ClusterChange.send(
+                        ofGroup, ClusterOperation.valueOf(name[1]), name[1].equals("REMOVE") ? UNKNOWN_ID : 1);
             case "HostRequest" -> {
                 final HostCall.Operation operation = HostCall.Operation.valueOf(name[1]);
                 callHost((operation == HostCall.Operation.INIT

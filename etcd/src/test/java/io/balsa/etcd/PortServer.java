@@ -42,17 +42,27 @@ final class PortServer implements AutoCloseable {
             ports.put(port, Ports.free());
         }
         settings.putAll(Map.of(
-                "cluster.id", Long.toString(CLUSTER_ID),
-                "node.id", "1",
-                "members", "1=127.0.0.1:" + port(PortTable.Port.PEER) + ":" + port(PortTable.Port.CLIENT)
-                        + ",2=127.0.0.1:" + Ports.free() + ":" + Ports.free(),
-                "first.members", "1",
-                "data.dir", NodeConfig.settingOf(data),
-                "sync.policy", "NEVER",
-                "segment.bytes", "4m",
-                "monitoring.port", Integer.toString(port(PortTable.Port.MONITORING)),
-                "etcd.port", Integer.toString(port(PortTable.Port.ETCD)),
-                "etcd.metrics.urls", "http://0.0.0.0:" + port(PortTable.Port.ETCD_METRICS)));
+                "cluster.id",
+                Long.toString(CLUSTER_ID),
+                "node.id",
+                "1",
+                "members",
+                "1=127.0.0.1:" + port(PortTable.Port.PEER) + ":" + port(PortTable.Port.CLIENT) + ",2=127.0.0.1:"
+                        + Ports.free() + ":" + Ports.free(),
+                "first.members",
+                "1",
+                "data.dir",
+                NodeConfig.settingOf(data),
+                "sync.policy",
+                "NEVER",
+                "segment.bytes",
+                "4m",
+                "monitoring.port",
+                Integer.toString(port(PortTable.Port.MONITORING)),
+                "etcd.port",
+                Integer.toString(port(PortTable.Port.ETCD)),
+                "etcd.metrics.urls",
+                "http://0.0.0.0:" + port(PortTable.Port.ETCD_METRICS)));
         words.forEach(word -> add(word.split("="), authority));
         if (kind != PortTable.Server.KEY_VALUE_STORE) {
             settings.keySet().removeIf(key -> key.toString().startsWith(EtcdSettings.PREFIX));

@@ -74,7 +74,8 @@ final class PortTable {
         Set<Right> rightsOf(final Caller caller, final Port port) {
             final String letters = (port.isOfGateway() ? etcd : own).get(caller.ordinal());
             return Stream.of(Right.values())
-                    .filter(right -> right == Right.ANYONE || letters.indexOf(right.name().charAt(0)) >= 0)
+                    .filter(right -> right == Right.ANYONE
+                            || letters.indexOf(right.name().charAt(0)) >= 0)
                     .collect(Collectors.toCollection(() -> EnumSet.noneOf(Right.class)));
         }
 
@@ -133,12 +134,9 @@ final class PortTable {
             ETCD         STORE_ADMIN Compact Alarm AuthEnable AuthDisable UserAdd UserChangePassword UserGrantRole UserRevokeRole
             ETCD         STORE_ADMIN UserDelete RoleAdd RoleGrantPermission RoleRevokePermission RoleDelete
             ETCD         GROUP_ADMIN MemberAdd MemberRemove MemberPromote MemberUpdate Defragment Snapshot MoveLeader
-            """.lines()
-            .map(PortTable::words)
-            .flatMap(cells -> cells.stream()
-                    .skip(2)
-                    .map(name -> new Request(Port.valueOf(cells.get(0)), Right.valueOf(cells.get(1)), name)))
-            .toList();
+            """.lines().map(PortTable::words).flatMap(cells -> cells.stream()
+            .skip(2)
+            .map(name -> new Request(Port.valueOf(cells.get(0)), Right.valueOf(cells.get(1)), name))).toList();
 
     /** The messages of the client port that only a node sends. */
     static final List<String> ANSWERS =

@@ -45,9 +45,11 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Crosses each server with each row of settings, each kind of caller, and each request of each port. {@link PortTable} has the cells. */
 @Slow
 final class PortTableTest {
-    private static final Pattern REFUSED = Pattern.compile("^not connected|UNAVAILABLE: (io exception|ssl exception)"
-            + "|not an administrator|admin\\.users|permission denied|needs a client certificate|user name is empty|invalid auth token");
-    private static final Pattern SILENT = Pattern.compile("DEADLINE_EXCEEDED|UNAVAILABLE|no answer|Indeterminate|NoLeader");
+    private static final Pattern REFUSED = Pattern.compile(
+            "^not connected|UNAVAILABLE: (io exception|ssl exception)"
+                    + "|not an administrator|admin\\.users|permission denied|needs a client certificate|user name is empty|invalid auth token");
+    private static final Pattern SILENT =
+            Pattern.compile("DEADLINE_EXCEEDED|UNAVAILABLE|no answer|Indeterminate|NoLeader");
     private static final List<String> REQUIRED =
             List.of("bind=0.0.0.0", "tls.mode=REQUIRED", "etcd.tls", "admin.users=anna");
 
@@ -106,8 +108,11 @@ final class PortTableTest {
 
         assertThat(requests(Port.CLIENT).map(Request::name).filter(name -> !name.startsWith("Command.")))
                 .containsExactlyInAnyOrderElementsOf(known);
-        assertThat(requests(Port.ETCD).map(request -> AccessTable.method(methods, request.name()).name()))
-                .containsExactlyInAnyOrderElementsOf(methods.stream().map(ApiMethod::name).toList());
+        assertThat(requests(Port.ETCD)
+                        .map(request ->
+                                AccessTable.method(methods, request.name()).name()))
+                .containsExactlyInAnyOrderElementsOf(
+                        methods.stream().map(ApiMethod::name).toList());
     }
 
     static Stream<Arguments> rows(final boolean starts) {
@@ -181,7 +186,9 @@ final class PortTableTest {
                 }
                 final boolean isShutOut = !rights.contains(Right.USE);
                 // A client tries again until its timeout. So one request shows that a port refuses the connection.
-                if (isShutOut && request.port() == Port.CLIENT && !request.name().equals("ClientHello")) {
+                if (isShutOut
+                        && request.port() == Port.CLIENT
+                        && !request.name().equals("ClientHello")) {
                     continue;
                 }
                 for (final String answer :
@@ -190,7 +197,8 @@ final class PortTableTest {
                     final boolean mayFailHandshake = isShutOut && request.port() == Port.ETCD;
                     if (isRefused
                             ? rights.contains(request.right()) && !mayFailHandshake
-                            : !rights.contains(request.right()) || SILENT.matcher(answer).find()) {
+                            : !rights.contains(request.right())
+                                    || SILENT.matcher(answer).find()) {
                         faults.add(caller + " | " + request + " | " + answer);
                     }
                 }
@@ -218,8 +226,9 @@ final class PortTableTest {
                 assertShutOut(etcd, null);
                 assertShutOut(etcd, madeUp);
                 final byte[] token = HexFormat.of()
-                        .parseHex(etcd.json("/v3/auth/authenticate", "{\"name\":\"anna\",\"password\":\"secret\"}", null)
-                                .replaceFirst(".*\"token\":\"(\\w+)\".*", "$1"));
+                        .parseHex(
+                                etcd.json("/v3/auth/authenticate", "{\"name\":\"anna\",\"password\":\"secret\"}", null)
+                                        .replaceFirst(".*\"token\":\"(\\w+)\".*", "$1"));
                 for (final String name : List.of("Put", "Range", "MemberList")) {
                     assertThat(answers(etcd, new Request(Port.ETCD, Right.USE, name), token))
                             .allMatch(answer -> answer.startsWith("OK") || answer.contains("\"header\""));
@@ -235,7 +244,8 @@ final class PortTableTest {
         assertThat(requests(Port.ETCD)
                         .filter(request -> request.right() != Right.ANYONE)
                         .flatMap(request -> answers(etcd, request, token).stream()))
-                .allMatch(answer -> answer.matches("(?s).*(needs a client certificate|user name is empty|invalid auth token).*"));
+                .allMatch(answer ->
+                        answer.matches("(?s).*(needs a client certificate|user name is empty|invalid auth token).*"));
     }
 
     /** Calls a method over gRPC and as JSON. */
@@ -253,7 +263,9 @@ final class PortTableTest {
         if (request.port().isOfGateway() || request.right() == Right.STORE_ADMIN) {
             return kind == Server.KEY_VALUE_STORE;
         }
-        return !request.name().matches("(HostRequest|Restore)\\..*") || kind == Server.HOST || kind == Server.RANGE_STORE;
+        return !request.name().matches("(HostRequest|Restore)\\..*")
+                || kind == Server.HOST
+                || kind == Server.RANGE_STORE;
     }
 
     private static Stream<Request> requests(final Port port) {
@@ -264,7 +276,8 @@ final class PortTableTest {
         return switch (caller) {
             case STRANGER -> TlsConfig.OFF;
             case FORGER -> {
-                final Properties files = otherAuthority.issue(TlsMode.REQUIRED, "anna").toProperties();
+                final Properties files =
+                        otherAuthority.issue(TlsMode.REQUIRED, "anna").toProperties();
                 files.setProperty("tls.authorities", authority.authorities().toString());
                 yield TlsConfig.ofProperties(files);
             }

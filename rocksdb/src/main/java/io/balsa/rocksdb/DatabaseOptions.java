@@ -97,7 +97,8 @@ final class DatabaseOptions implements AutoCloseable {
 
     /** Opens the database, and adds the column families of the service and of the node to the list. */
     RocksDB open(final Path folder, final List<ColumnFamilyHandle> families) throws IOException, RocksDBException {
-        for (final DbPath other : Stream.concat(options.dbPaths().stream(), options.cfPaths().stream()).toList()) {
+        for (final DbPath other : Stream.concat(options.dbPaths().stream(), options.cfPaths().stream())
+                .toList()) {
             OwnerOnly.enclose(folderOf(other));
         }
         return RocksDB.open(
@@ -116,7 +117,8 @@ final class DatabaseOptions implements AutoCloseable {
             path.setAccessible(true);
             return (Path) path.get(other);
         } catch (final ReflectiveOperationException e) {
-            throw new IOException("this release of RocksDB hides the folders of dbPaths and cfPaths; remove these options", e);
+            throw new IOException(
+                    "this release of RocksDB hides the folders of dbPaths and cfPaths; remove these options", e);
         }
     }
 

@@ -32,7 +32,8 @@ public final class KvDenials {
 
     /** Returns the refusal for a sender that is no administrator. */
     public static Denial forbidden(final int version) {
-        return create(exists(KvStatus.PERMISSION_DENIED, version) ? KvStatus.PERMISSION_DENIED : KvStatus.USER_REQUIRED);
+        return create(
+                exists(KvStatus.PERMISSION_DENIED, version) ? KvStatus.PERMISSION_DENIED : KvStatus.USER_REQUIRED);
     }
 
     private static boolean exists(final KvStatus status, final int version) {

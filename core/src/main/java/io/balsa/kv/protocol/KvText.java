@@ -51,7 +51,8 @@ public final class KvText {
             case KvRequestLayout.SET_SECRET -> "SET SECRET";
             case KvRequestLayout.REPLACE_KEY -> "REPLACE KEY";
             case KvRequestLayout.SET_STRICT -> "SET STRICT " + (request.argument() == 1 ? "on" : "off");
-            case KvRequestLayout.REFUSED -> "REFUSED " + KvDenials.statusOf(request.argument(), KvRequestLayout.COMMAND_VERSION);
+            case KvRequestLayout.REFUSED ->
+                "REFUSED " + KvDenials.statusOf(request.argument(), KvRequestLayout.COMMAND_VERSION);
             case KvRequestLayout.TRANSACTION ->
                 "TRANSACTION "
                         + (KvBlockCheck.isTransaction(buffer, request.valueOffset(), request.valueLength())

@@ -48,11 +48,12 @@ public final class CopyGuard {
         if (hasMoved
                 && LocationMark.hasTakenPart(disk, directory)
                 && reachesFormerPeer(config, mark.members(), AddressFile.membersIn(disk, directory))) {
-            throw new StorageException("this data directory may be a copy, which would take the place of its node: path="
-                    + directory + ", was started as " + mark.self()
-                    + (isSameAddress ? ", which is another machine" : ", now " + config.self())
-                    + "; to move the node, make sure that it never starts at its old place again, and delete "
-                    + LocationMark.pathIn(directory) + ". For tests, restore a backup instead");
+            throw new StorageException(
+                    "this data directory may be a copy, which would take the place of its node: path="
+                            + directory + ", was started as " + mark.self()
+                            + (isSameAddress ? ", which is another machine" : ", now " + config.self())
+                            + "; to move the node, make sure that it never starts at its old place again, and delete "
+                            + LocationMark.pathIn(directory) + ". For tests, restore a backup instead");
         }
     }
 

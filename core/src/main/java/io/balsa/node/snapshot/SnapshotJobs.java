@@ -304,7 +304,8 @@ final class SnapshotJobs {
             } catch (final IOException e) {
                 if (!isQuarantineReported) {
                     isQuarantineReported = true;
-                    SnapshotEvents.quarantineNotStored(thread.policy.nodeId(), replica.store().quarantine().path(), e);
+                    SnapshotEvents.quarantineNotStored(
+                            thread.policy.nodeId(), replica.store().quarantine().path(), e);
                 }
             }
         }

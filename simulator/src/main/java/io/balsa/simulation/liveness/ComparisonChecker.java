@@ -62,8 +62,7 @@ public final class ComparisonChecker implements ServiceMachines {
     }
 
     private boolean isWrong(final int nodeId, final long index) {
-        return !isCured
-                && (errors == Errors.OF_ONE_NODE ? nodeId == WRONG_ID : StateHash.mix(index, nodeId) % 3 == 0);
+        return !isCured && (errors == Errors.OF_ONE_NODE ? nodeId == WRONG_ID : StateHash.mix(index, nodeId) % 3 == 0);
     }
 
     @Override
@@ -112,7 +111,9 @@ public final class ComparisonChecker implements ServiceMachines {
     public void cure() {
         final int nodeCount = cluster.settings().nodeCount();
         if (errors == Errors.OF_ONE_NODE && nodeCount > 1) {
-            await(() -> nodeCount == 2 ? wasReported : quarantines.containsKey(WRONG_ID), "the wrong node is not found");
+            await(
+                    () -> nodeCount == 2 ? wasReported : quarantines.containsKey(WRONG_ID),
+                    "the wrong node is not found");
         }
         isCured = true;
         final long curedIndex = cluster.checkers().committed().lastIndex();

@@ -42,9 +42,13 @@ final class FoundingStories {
         begin(cluster, 1, 2, 3);
         final int failingId = (int) cluster.random().between(1, 3);
         final BooleanSupplier moment = switch (cluster.random().below(3)) {
-            case 0 -> () -> IntStream.of(1, 2, 3).anyMatch(id -> cluster.node(id).raft().term() > 0);
+            case 0 ->
+                () -> IntStream.of(1, 2, 3)
+                        .anyMatch(id -> cluster.node(id).raft().term() > 0);
             case 1 -> () -> cluster.node(failingId).raft().term() > 0;
-            default -> () -> IntStream.of(1, 2, 3).anyMatch(id -> cluster.node(id).raft().lastIndex() > 0);
+            default ->
+                () -> IntStream.of(1, 2, 3)
+                        .anyMatch(id -> cluster.node(id).raft().lastIndex() > 0);
         };
         cluster.await("the election has begun", moment);
         cluster.node(failingId).stop();
@@ -109,8 +113,9 @@ final class FoundingStories {
     }
 
     private static int awaitLeader(final StoryCluster cluster, final int... nodeIds) {
-        cluster.await("a node leads", () -> IntStream.of(nodeIds)
-                .anyMatch(id -> cluster.node(id).isLeader()));
+        cluster.await(
+                "a node leads",
+                () -> IntStream.of(nodeIds).anyMatch(id -> cluster.node(id).isLeader()));
         return IntStream.of(nodeIds)
                 .filter(id -> cluster.node(id).isLeader())
                 .findFirst()

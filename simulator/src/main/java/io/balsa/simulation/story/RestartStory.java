@@ -87,7 +87,9 @@ final class RestartStory {
         cluster.elect(2, 3, 4, 5);
         others().forEach(id -> cluster.node(id).pause(Part.SYNCS));
         cluster.connectOnly(2, 1, 3, 4, 5);
-        story.askUntil("node 1 has applied what node 2 reports", () -> story.node.running().appliedIndex() == index - 1);
+        story.askUntil(
+                "node 1 has applied what node 2 reports",
+                () -> story.node.running().appliedIndex() == index - 1);
         story.askFor(StoryCluster.MOMENT_MS);
         others().forEach(id -> cluster.node(id).resume());
         story.awaitAnswer();

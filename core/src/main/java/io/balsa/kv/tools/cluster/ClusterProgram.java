@@ -185,8 +185,9 @@ public final class ClusterProgram {
     }
 
     @Command(
-            description = "Found a cluster that has one first member, beyond loopback. Run it once, at the installation."
-                    + " Other clusters found themselves, and the command only waits for them.")
+            description =
+                    "Found a cluster that has one first member, beyond loopback. Run it once, at the installation."
+                            + " Other clusters found themselves, and the command only waits for them.")
     int init(
             @Option(names = "--at", paramLabel = "ADDRESSES", description = ClusterMembers.ADDRESSES)
                     final @Nullable String addresses) {
@@ -210,7 +211,8 @@ public final class ClusterProgram {
         if (survey.isOfHosts()) {
             final HostTables tables = new HostTables(members(addresses).surveyHosts());
             final List<String> unfounded = members(addresses).foundingReasons(tables.survey());
-            final List<String> waits = Stream.concat(unfounded.stream(), ClusterSurvey.waitsOf(tables.survey()).stream())
+            final List<String> waits = Stream.concat(
+                            unfounded.stream(), ClusterSurvey.waitsOf(tables.survey()).stream())
                     .toList();
             (isJson
                             ? Stream.of(tables.json(waits))

@@ -24,8 +24,7 @@ import picocli.CommandLine.Parameters;
         description = "Show users and roles, or change them. Users with the role root may do everything.",
         synopsisSubcommandLabel = "[COMMAND]")
 public final class UsersCommand implements Callable<Integer> {
-    private static final String STRICT =
-            "only the role root may list leases, and use the leases of other users";
+    private static final String STRICT = "only the role root may list leases, and use the leases of other users";
 
     @Mixin
     private final StoreOption store;

@@ -181,7 +181,8 @@ public final class ClusterMembers {
 
     /** Founds a cluster that waits for an order, and waits for one that founds itself. */
     public void init(final Duration timeout) {
-        final boolean isFounded = new ClusterInit(clientConfig().requestTimeout(timeout).build())
+        final boolean isFounded = new ClusterInit(
+                        clientConfig().requestTimeout(timeout).build())
                 .run(reason -> System.err.println("waiting: " + reason));
         out.println(isFounded ? "the cluster is founded" : "the cluster exists; nothing was changed");
     }

@@ -34,7 +34,9 @@ public final class MissingLeader {
     /** Handles a tick. */
     public void tick(final Raft raft) {
         // A node without data logs what it waits for.
-        if (raft.leaderId() != 0 || !raft.membership().isVoter(nodeId) || raft.status().isFirstElectionDelayed()) {
+        if (raft.leaderId() != 0
+                || !raft.membership().isVoter(nodeId)
+                || raft.status().isFirstElectionDelayed()) {
             ticks = 0;
         } else if (ticks <= patienceTicks && ++ticks > patienceTicks) {
             NodeEvents.leaderMissing(nodeId, raft.membership(), disconnected(raft.membership()));

@@ -59,7 +59,12 @@ class VerdictTest {
     void shouldNeedBothMajoritiesOfAJointMembership() {
         final Membership joint = MembershipChanger.apply(
                 voters(3),
-                MembershipChange.builder().remove(2).remove(3).addVoter(4).addVoter(5).build());
+                MembershipChange.builder()
+                        .remove(2)
+                        .remove(3)
+                        .addVoter(4)
+                        .addVoter(5)
+                        .build());
 
         assertThat(judge(joint, ".bb--")).isEqualTo(Verdict.UNDECIDED);
         assertThat(judge(joint, ".bbcc")).isEqualTo(Verdict.UNDECIDED);
