@@ -30,6 +30,7 @@ public record Administrators(List<String> names, TlsMode tls) {
         HOST
     }
 
+    /** Returns whether a caller may send a request that administers this scope. */
     public boolean allows(final Scope scope, final Caller caller, final Login login) {
         return isNamedOrMember(caller)
                 || switch (login.kind()) {

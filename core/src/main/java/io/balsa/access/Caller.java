@@ -26,6 +26,7 @@ public record Caller(Kind kind, String user) {
         OWN_PROCESS
     }
 
+    /** Returns a client whose certificate names this user; the name is empty if there is none. */
     public static Caller client(final String user) {
         return new Caller(Kind.CLIENT, user);
     }

@@ -37,6 +37,7 @@ public final class SessionUsers {
         administrators = rule;
     }
 
+    /** Returns the rule of this node's client port. */
     public Administrators administrators() {
         return administrators;
     }

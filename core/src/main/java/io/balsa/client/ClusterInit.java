@@ -54,6 +54,7 @@ public final class ClusterInit {
 
     private final ClientConfig config;
 
+    /** Prepares the command for the addresses in these settings. */
     public ClusterInit(final ClientConfig config) {
         this.config = config;
     }

@@ -42,10 +42,12 @@ public final class QuarantineMark {
         return folder.resolve(SnapshotStore.DIRECTORY).resolve(NAME);
     }
 
+    /** Returns the file, which exists only during a quarantine. */
     public Path path() {
         return directory.resolve(NAME);
     }
 
+    /** Returns whether the replica is quarantined. */
     public boolean isSet() {
         return index != 0;
     }
