@@ -36,7 +36,12 @@ class ComparedStatesTest {
     private record Compared(long wrongFrom) implements ServiceMachines {
         @Override
         public StateMachine create(final int nodeId, final int build, final StateMachine registers, final Disk disk) {
-            return new ComparedMachine(registers, build, nodeId == WRONG_NODE ? wrongFrom : Long.MAX_VALUE);
+            // A run ends only when every voter can lead, so the quarantine must end.
+            return wrongFrom == Long.MAX_VALUE
+                    ? new ComparedMachine(registers, build, wrongFrom)
+                    : new ComparedMachine(
+                            registers,
+                            index -> nodeId == WRONG_NODE && index >= wrongFrom && index < 3 * wrongFrom ? 1 : 0);
         }
 
         @Override
