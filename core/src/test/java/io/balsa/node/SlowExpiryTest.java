@@ -17,6 +17,7 @@ import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -35,7 +36,7 @@ class SlowExpiryTest {
     private static final long START_MS = 1_800_000_000_000L;
 
     private final KvStateMachine store = new KvStateMachine();
-    private volatile long passedMs;
+    private final AtomicLong passedMs = new AtomicLong();
     private long timerMs;
     private RaftNode node;
 
@@ -45,16 +46,16 @@ class SlowExpiryTest {
     @BeforeEach
     void launch() {
         final Environment environment =
-                new MachineEnvironment(new FileDisk(), () -> TimeUnit.MILLISECONDS.toNanos(passedMs)) {
+                new MachineEnvironment(new FileDisk(), () -> TimeUnit.MILLISECONDS.toNanos(passedMs.get())) {
                     @Override
                     public long timeMs() {
-                        return START_MS + passedMs;
+                        return START_MS + passedMs.get();
                     }
                 };
         final TimedStateMachine slow = (TimedStateMachine) Proxy.newProxyInstance(
                 getClass().getClassLoader(), new Class<?>[] {TimedStateMachine.class}, (_, method, arguments) -> {
                     if (method.getName().equals("onTimer")) {
-                        passedMs += timerMs;
+                        passedMs.addAndGet(timerMs);
                     }
                     return method.invoke(store, arguments);
                 });
@@ -87,18 +88,18 @@ class SlowExpiryTest {
         final long workMs = costMs * COUNT;
 
         // That includes the jump with which the clock catches up.
-        final long endMs = passedMs + workMs + 15_000;
-        while (passedMs < endMs) {
+        final long endMs = passedMs.get() + workMs + 15_000;
+        while (passedMs.get() < endMs) {
             pass(TTL_MS / 3);
             assertThat(KvLeaseLayout.renewed(await(node.submit(KvLeaseLayout.renew(RENEWED_ID)))))
-                    .as("after %d ms", passedMs)
+                    .as("after %d ms", passedMs.get())
                     .containsExactly(TTL_MS);
         }
         assertThat(leaseCount()).isEqualTo(1);
 
-        final long renewedMs = passedMs;
+        final long renewedMs = passedMs.get();
         run(() -> leaseCount() == 0);
-        assertThat(passedMs - renewedMs).isBetween(TTL_MS, TTL_MS + 200);
+        assertThat(passedMs.get() - renewedMs).isBetween(TTL_MS, TTL_MS + 200);
     }
 
     @ParameterizedTest
@@ -120,7 +121,7 @@ class SlowExpiryTest {
         assertThat(entry.type()).isEqualTo(EntryType.TIME);
         assertThat(entry.payloadLength()).isEqualTo(ClockLag.END);
         assertThat(ClockLag.timeOfDayMs(entry.buffer(), entry.payloadOffset(), entry.payloadLength()))
-                .isEqualTo(START_MS + passedMs);
+                .isEqualTo(START_MS + passedMs.get());
     }
 
     private int leaseCount() {
@@ -135,14 +136,14 @@ class SlowExpiryTest {
     }
 
     private void pass(final long ms) {
-        final long endMs = passedMs + ms;
-        run(() -> passedMs >= endMs);
+        final long endMs = passedMs.get() + ms;
+        run(() -> passedMs.get() >= endMs);
     }
 
     private void run(final BooleanSupplier isDone) {
         Spin.stepUntil(
                 () -> {
-                    passedMs += 10;
+                    passedMs.addAndGet(10);
                     node.doWork();
                 },
                 isDone);
