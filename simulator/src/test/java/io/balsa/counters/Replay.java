@@ -61,7 +61,7 @@ public final class Replay implements Function<String, Map<String, Long>> {
     private static NodeConfig configOf(final int nodeId, final Scenario scenario) {
         final Member[] members = new Member[scenario.nodeCount()];
         for (int i = 0; i < members.length; i++) {
-            members[i] = new Member(i + 1, "node-" + (i + 1), FIRST_PEER_PORT + i, FIRST_CLIENT_PORT + i);
+            members[i] = new Member(i + 1, "127.0.0.1", FIRST_PEER_PORT + i, FIRST_CLIENT_PORT + i);
         }
         return NodeConfig.builder()
                 .clusterId(42)
