@@ -75,6 +75,20 @@ class CopiedDirectoryTest {
         node(bound).close();
     }
 
+    /** Either change alone is no sign of a copy: only a second directory with a second address can run beside its original. */
+    @ParameterizedTest(name = "isHost={0}")
+    @ValueSource(booleans = {false, true})
+    void shouldRefuseAnotherDirectoryWithAnotherBind(final boolean isHost) throws Exception {
+        use(isHost, config(1), config(2));
+        final Path copy = Files.move(directory.resolve("node-2"), directory.resolve("copy"));
+
+        assertThatThrownBy(() -> open(isHost, config(2).dataDirectory(copy).bind(others[1].address())))
+                .hasMessageContainingAll(REFUSAL, "another bind");
+
+        open(isHost, config(2).dataDirectory(copy)).close();
+        open(isHost, config(2).dataDirectory(copy).bind(others[1].address())).close();
+    }
+
     @Test
     void shouldNeedNoStepBehindAProxy() throws Exception {
         isElsewhere = true;

@@ -19,6 +19,8 @@ import org.jspecify.annotations.Nullable;
  *   self=3=10.0.0.3:7400:7401
  *   local=true
  *   members=1=10.0.0.1:7400:7401,2=10.0.0.2:7400:7401,3=10.0.0.3:7400:7401
+ *   listening=0.0.0.0:7400:7401
+ *   directory=%2Fvar%2Flib%2Fbalsa
  *   crc32c=that of the lines above
  * </pre>
  *
@@ -27,10 +29,12 @@ import org.jspecify.annotations.Nullable;
  * @param self the id and address of the node
  * @param isLocal whether that address has belonged to the node's machine, and not to a proxy
  * @param members the entries of the setting {@code members}
+ * @param listening the address on which the node has listened
+ * @param directory the absolute path of the directory, in a form without line ends
  */
-public record LocationMark(String self, boolean isLocal, List<String> members) {
+public record LocationMark(String self, boolean isLocal, List<String> members, String listening, String directory) {
     private static final int MAX_BYTES = 1 << 20;
-    private static final int LINES = 5;
+    private static final int LINES = 7;
 
     public static Path pathIn(final Path dataDirectory) {
         return dataDirectory.resolve("location");
@@ -54,7 +58,9 @@ public record LocationMark(String self, boolean isLocal, List<String> members) {
             final LocationMark mark = new LocationMark(
                     values.get(1),
                     Boolean.parseBoolean(values.get(2)),
-                    List.of(values.get(3).split(",", -1)));
+                    List.of(values.get(3).split(",", -1)),
+                    values.get(4),
+                    values.get(5));
             return mark.text().equals(text) ? mark : null;
         } catch (final IOException e) {
             return null;
@@ -82,7 +88,8 @@ public record LocationMark(String self, boolean isLocal, List<String> members) {
 
     private String text() {
         final String lines =
-                "format=1\nself=" + self + "\nlocal=" + isLocal + "\nmembers=" + String.join(",", members) + "\n";
+                "format=1\nself=" + self + "\nlocal=" + isLocal + "\nmembers=" + String.join(",", members)
+                + "\nlistening=" + listening + "\ndirectory=" + directory + "\n";
         final CRC32C checksum = new CRC32C();
         checksum.update(lines.getBytes(StandardCharsets.UTF_8));
         return lines + "crc32c=" + Long.toHexString(checksum.getValue()) + "\n";

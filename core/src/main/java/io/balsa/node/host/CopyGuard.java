@@ -10,6 +10,8 @@ import io.balsa.node.NodeConfig;
 import io.balsa.node.events.EventLog;
 import io.balsa.node.settings.MemberSettings;
 import java.io.IOException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Predicate;
@@ -42,8 +44,11 @@ public final class CopyGuard {
             return;
         }
         final boolean isSameAddress = mark.self().equals(config.self().toString());
-        // With bind, a copy starts even if its address still leads to the original.
+        // With bind, a copy starts even if its address still leads to the original: on the same machine, or on another one.
+        final boolean isBeside = !mark.listening().equals(config.listening().address())
+                && !mark.directory().equals(directoryOf(config));
         final boolean hasMoved = !isSameAddress
+                || isBeside
                 || (mark.isLocal() && !config.listening().equals(config.self()) && isElsewhere.test(config.self()));
         if (hasMoved
                 && LocationMark.hasTakenPart(disk, directory)
@@ -51,7 +56,9 @@ public final class CopyGuard {
             throw new StorageException(
                     "this data directory may be a copy, which would take the place of its node: path="
                             + directory + ", was started as " + mark.self()
-                            + (isSameAddress ? ", which is another machine" : ", now " + config.self())
+                            + (!isSameAddress
+                            ? ", now " + config.self()
+                            : isBeside ? ", with another data.dir and another bind" : ", which is another machine")
                             + "; to move the node, make sure that it never starts at its old place again, and delete "
                             + LocationMark.pathIn(directory) + ". For tests, restore a backup instead");
         }
@@ -74,6 +81,10 @@ public final class CopyGuard {
                         .anyMatch(peer -> MemberSettings.find(config.members(), peer.nodeId()) == null);
     }
 
+    private static String directoryOf(final NodeConfig config) {
+        return URLEncoder.encode(config.dataDirectory().toAbsolutePath().normalize().toString(), StandardCharsets.UTF_8);
+    }
+
     /** Records the place of a locked directory. A node must also start on a full disk, so a failure is only logged. */
     static void record(final Environment environment, final NodeConfig config) {
         final LocationMark former = LocationMark.read(environment.disk(), config.dataDirectory());
@@ -83,7 +94,9 @@ public final class CopyGuard {
         final LocationMark mark = new LocationMark(
                 self,
                 wasLocal || environment.isHere(config.self()),
-                config.members().stream().map(Member::toString).toList());
+                config.members().stream().map(Member::toString).toList(),
+                config.listening().address(),
+                directoryOf(config));
         try {
             if (!mark.equals(former)) {
                 mark.write(environment.disk(), config.dataDirectory());
