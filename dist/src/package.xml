@@ -14,15 +14,15 @@
       <includes>
         <include>backup</include>
         <include>balsa</include>
+        <include>balsa-install.sh</include>
+        <include>balsa-setup.sh</include>
         <include>bench</include>
         <include>cache</include>
         <include>cluster</include>
-        <include>install</include>
         <include>lib.sh</include>
         <include>log</include>
         <include>node</include>
         <include>ranges</include>
-        <include>setup</include>
         <include>translate</include>
       </includes>
       <fileMode>0755</fileMode>

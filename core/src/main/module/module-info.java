@@ -21,6 +21,7 @@ module io.balsa.core {
     opens io.balsa.tools to info.picocli;
     opens io.balsa.tools.data to info.picocli;
     opens io.balsa.tools.hosts to info.picocli;
+    opens io.balsa.tools.setup to info.picocli;
     opens io.balsa.kv.tools to info.picocli;
     opens io.balsa.kv.tools.cluster to info.picocli;
     opens io.balsa.kv.tools.keys to info.picocli;
@@ -52,6 +53,7 @@ module io.balsa.core {
 
     // What all command lines share
     exports io.balsa.tools to io.balsa.etcd, io.balsa.ranges;
+    exports io.balsa.tools.setup to io.balsa.ranges;
 
     // These packages contain a few types that the API uses for node settings, node status and backups.
     exports io.balsa.disk;

@@ -118,6 +118,18 @@ class ScriptsTest {
                 .doesNotContain("work,", "old", "old/core");
     }
 
+    /** Users put the folder of the scripts into their PATH. */
+    @ParameterizedTest
+    @CsvSource({"install, the folder is missing", "setup, io.balsa.kv.tools.server.SetupProgram"})
+    void shouldOfferAVerbWithACommonNameWithoutAProgramOfThatName(final String verb, final String expected)
+            throws IOException, InterruptedException {
+        final Path home = checkout("home");
+
+        assertThat(home.resolve("scripts").resolve(verb)).doesNotExist();
+        assertThat(run(home, "balsa", verb).output()).contains(expected);
+        assertThat(run(home, "balsa", "--help").output()).contains("\n  " + verb + " ");
+    }
+
     @Test
     void shouldUseNoOtherJdkWhenThatOfJavaHomeDoesNotFit() throws IOException, InterruptedException {
         final Path home = checkout("home");

@@ -33,6 +33,13 @@ public interface KvGateway {
     default void check(final NodeConfig node, final Properties settings) {}
 
     /**
+     * Checks the settings of a gateway that will run on another machine. Reads no file, and resolves no name.
+     *
+     * @throws IllegalArgumentException if {@link #start} would reject the settings on any machine
+     */
+    default void checkSettings(final NodeConfig node, final Properties settings) {}
+
+    /**
      * Checks that the ports of the gateway may open. A server calls this before it starts its node, so a refusal changes no file.
      *
      * @throws IllegalArgumentException if {@link #start} would reject the settings; the message names the setting

@@ -81,6 +81,12 @@ public final class KvGateways implements AutoCloseable {
         settings.forEach((gateway, own) -> gateway.check(node, own));
     }
 
+    /** Checks the settings for another machine, see {@link KvGateway#checkSettings}. */
+    public void checkSettings(final NodeConfig node) {
+        rejectWitness(node);
+        settings.forEach((gateway, own) -> gateway.checkSettings(node, own));
+    }
+
     /** Checks that {@link #start} accepts the settings, see {@link KvGateway#checkPorts}. */
     public void checkPorts(final NodeConfig node) {
         rejectWitness(node);

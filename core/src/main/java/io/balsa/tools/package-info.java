@@ -5,7 +5,7 @@
  * <pre>
  *   data/      scripts/log and scripts/backup
  *   hosts/     scripts/cluster hosts
- *   setup/     scripts/setup
+ *   setup/     balsa setup
  * </pre>
  *
  * <p>These packages do not depend on the key-value store. {@code io.balsa.kv.tools} assembles the programs that the scripts run.

@@ -70,6 +70,11 @@ public final class EtcdGateway implements KvGateway {
     }
 
     @Override
+    public void checkSettings(final NodeConfig node, final Properties settings) {
+        EtcdSettings.check(settings, node);
+    }
+
+    @Override
     public void checkPorts(final NodeConfig node, final Properties settings) {
         EtcdSettings.of(settings, node).listenAddresses(node);
     }

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.agrona.SystemUtil;
 import org.jspecify.annotations.Nullable;
@@ -90,7 +91,24 @@ record EtcdSettings(
      * @throws IllegalArgumentException if a key is unknown, missing or out of range; the message names the key
      */
     static EtcdSettings of(final Properties properties, final NodeConfig node) {
+        return of(properties, node, () -> ServerTls.of(properties, node.tls()));
+    }
+
+    /** Checks the settings, but not the files that they name. */
+    static void check(final Properties properties, final NodeConfig node) {
+        of(properties, node, () -> null);
+    }
+
+    private static EtcdSettings of(
+            final Properties properties, final NodeConfig node, final Supplier<@Nullable ServerTls> files) {
         final TreeSet<String> unknown = new TreeSet<>(properties.stringPropertyNames());
+        KEYS.forEach(unknown::remove);
+        ServerTls.KEYS.forEach(unknown::remove);
+        if (!unknown.isEmpty()) {
+            throw new IllegalArgumentException(
+                    "unknown setting: " + unknown.first() + "; the settings of the gateway for etcd are "
+                            + String.join(", ", KEYS) + ", " + String.join(", ", ServerTls.KEYS));
+        }
         final int port = number(properties, PORT, null, MAX_PORT);
         final Map<Integer, String> addresses = new HashMap<>();
         final String given = properties.getProperty(ADDRESSES);
@@ -120,18 +138,12 @@ record EtcdSettings(
                 quotaBytes(properties.getProperty(QUOTA, "0")),
                 number(properties, KEPT_S, 0, Integer.MAX_VALUE),
                 number(properties, KEPT_REVISIONS, 0, Integer.MAX_VALUE),
-                ServerTls.of(properties, node.tls()));
-        settings.checkPorts(node);
-        if (settings.tls == null && node.tls().mode() == TlsMode.REQUIRED) {
+                files.get());
+        final boolean isEncrypted = ServerTls.KEYS.stream().anyMatch(properties::containsKey);
+        settings.checkPorts(node, isEncrypted);
+        if (!isEncrypted && node.tls().mode() == TlsMode.REQUIRED) {
             throw new IllegalArgumentException("the port for etcd clients would not be encrypted, but the node"
                     + " requires TLS: " + PORT + "=" + port + "; set " + String.join(", ", ServerTls.KEYS));
-        }
-        KEYS.forEach(unknown::remove);
-        ServerTls.KEYS.forEach(unknown::remove);
-        if (!unknown.isEmpty()) {
-            throw new IllegalArgumentException(
-                    "unknown setting: " + unknown.first() + "; the settings of the gateway for etcd are "
-                            + String.join(", ", KEYS) + ", " + String.join(", ", ServerTls.KEYS));
         }
         return settings;
     }
@@ -152,7 +164,7 @@ record EtcdSettings(
                 .toList();
     }
 
-    private void checkPorts(final NodeConfig node) {
+    private void checkPorts(final NodeConfig node, final boolean isEncrypted) {
         final List<Integer> taken = new ArrayList<>(List.of(
                 node.listening().peerPort(), node.listening().clientPort(), node.getInt(NodeSetting.MONITORING_PORT)));
         if (port != 0 && taken.contains(port) && hosts.contains(node.listening().host())) {
@@ -164,7 +176,7 @@ record EtcdSettings(
             if (url.getPort() < 1
                     || url.getPort() > MAX_PORT
                     || taken.contains(url.getPort())
-                    || (tls == null && url.getScheme().equals("https"))) {
+                    || (!isEncrypted && url.getScheme().equals("https"))) {
                 throw new IllegalArgumentException("bad setting: " + METRICS_URLS + "=" + url
                         + "; use a port that the node does not use yet, and https only with " + PREFIX
                         + "tls.certificate");

@@ -3,13 +3,24 @@ package io.balsa.etcd;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.balsa.kv.tools.server.ServerProgram;
 import io.balsa.node.Member;
 import io.balsa.node.NodeConfig;
+import io.balsa.testing.Slow;
+import io.balsa.tools.CommandLines;
+import io.balsa.tools.setup.SetupCommand;
+import io.balsa.tools.setup.Store;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Properties;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import picocli.CommandLine;
 
 final class EtcdSettingsTest {
     private static final NodeConfig NODE = NodeConfig.builder()
@@ -78,6 +89,38 @@ final class EtcdSettingsTest {
     void shouldNeedAPort() {
         assertThatThrownBy(() -> EtcdSettings.of(settings("etcd.max.txn.operations", "5"), NODE))
                 .hasMessage("setting missing: etcd.port");
+    }
+
+    @Test
+    void shouldNameAMisspelledPort() {
+        assertThatThrownBy(() -> EtcdSettings.of(settings("etcd.prot", "2379"), NODE))
+                .hasMessageStartingWith("unknown setting: etcd.prot");
+    }
+
+    @Slow
+    @ParameterizedTest
+    @CsvSource({
+        "etcd.prot=2379, 2, unknown setting: etcd.prot",
+        "etcd.port=7401, 2, already uses this port",
+        "etcd.port=2379 --set=witness=1, 2, witness",
+        "etcd.port=2379 --set=etcd.metrics.urls=https://one:2381, 0, ''"
+    })
+    void shouldLetSetupWriteOnlyWhatTheNodeAccepts(
+            final String setting, final int exitCode, final String message, @TempDir final Path folder) {
+        final StringWriter errors = new StringWriter();
+        final Path written = folder.resolve("written");
+        final CommandLine setup = CommandLines.of(
+                        new SetupCommand(System.out, Store.KEY_VALUE, ServerProgram::checkSettings))
+                .setErr(new PrintWriter(errors, true));
+        final String[] arguments = Stream.concat(
+                        Stream.of("--dir=" + written, "--admin=anna", "one"),
+                        Stream.of(("--set=" + setting).split(" ")))
+                .toArray(String[]::new);
+
+        assertThat(CommandLines.run(setup, System.out, arguments)).isEqualTo(exitCode);
+
+        assertThat(errors.toString()).contains(message);
+        assertThat(Files.exists(written)).isEqualTo(exitCode == 0);
     }
 
     private static Properties settings(final String key, final String value) {

@@ -49,7 +49,9 @@ class AdministrationTest {
         try (LocalStore hosts = start(2);
                 RangeStore shop = RangeStore.open(config(hosts, "shop"));
                 RangeStore anna = RangeStore.open(config(hosts, "anna"))) {
-            assertThatThrownBy(() -> shop.restore(backup, _ -> {})).hasMessageContaining(REFUSAL);
+            assertThatThrownBy(() -> shop.restore(backup, _ -> {}))
+                    .hasMessageContaining(REFUSAL)
+                    .hasMessageNotContaining("upgrade");
 
             anna.restore(backup, _ -> {});
 

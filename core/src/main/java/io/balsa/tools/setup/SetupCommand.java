@@ -1,5 +1,6 @@
 package io.balsa.tools.setup;
 
+import io.balsa.disk.PathText;
 import io.balsa.node.Member;
 import io.balsa.tools.ClusterException;
 import io.balsa.tools.ClusterLock;
@@ -13,13 +14,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Properties;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The command of {@code scripts/setup}. It checks all arguments before it writes a file. */
+/** The command of {@code balsa setup}. It checks all arguments before it writes a file. */
 @Command(
         name = "setup",
         sortOptions = false,
@@ -36,6 +39,8 @@ import picocli.CommandLine.Parameters;
         })
 public final class SetupCommand implements Runnable {
     private final PrintStream out;
+    private final Store checkedStore;
+    private final Consumer<Properties> serverCheck;
 
     @Parameters(
             paramLabel = "MACHINE",
@@ -80,9 +85,16 @@ public final class SetupCommand implements Runnable {
     @Option(names = "--dir", paramLabel = "DIR", description = "Folder for all files; default: ${DEFAULT-VALUE}.")
     private Path path = Path.of("balsa-setup");
 
-    /** @param out gets a line for each folder, and the next steps */
-    public SetupCommand(final PrintStream out) {
+    /**
+     * Creates the command for a jar that has the server of one store.
+     *
+     * @param out gets a line for each folder, and the next steps
+     * @param serverCheck throws an IllegalArgumentException if a server of that store would reject the settings
+     */
+    public SetupCommand(final PrintStream out, final Store checkedStore, final Consumer<Properties> serverCheck) {
         this.out = out;
+        this.checkedStore = checkedStore;
+        this.serverCheck = serverCheck;
     }
 
     @Override
@@ -117,7 +129,11 @@ public final class SetupCommand implements Runnable {
         final SetupPlan before = stored.orElseGet(() -> firstPlan(folder));
         final List<Member> named = before.resolve(addresses);
         for (final Member machine : named) {
-            before.settingsOf(machine, further);
+            final Properties settings = new Properties();
+            settings.putAll(before.settingsOf(machine, further));
+            if (before.store() == checkedStore) {
+                serverCheck.accept(settings);
+            }
             if (SetupFolder.isWritten(folder.of(machine))
                     && !machine.equals(before.machines().get(machine.nodeId()))) {
                 throw new IllegalArgumentException("this id belongs to another address: folder=" + folder.of(machine)
@@ -224,8 +240,8 @@ public final class SetupCommand implements Runnable {
         if (!userNames().isEmpty()) {
             out.println("\nTo act as " + userNames().getFirst() + ":");
             final Path file = SetupFolder.userFile(folder.ofUser(userNames().getFirst()));
-            out.println("  export BALSA_AT=" + file.toAbsolutePath());
-            out.println("  export BALSA_TLS=$BALSA_AT");
+            out.println("  export BALSA_AT=" + PathText.quoted(file.toAbsolutePath()));
+            out.println("  export BALSA_TLS=\"$BALSA_AT\"");
             if (isNewCluster && named.size() == 1) {
                 out.println("  balsa cluster init");
             }

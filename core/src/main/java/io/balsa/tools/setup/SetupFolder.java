@@ -24,7 +24,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * The files of {@code scripts/setup}. Only their owner can read them.
+ * The files of {@code balsa setup}. Only their owner can read them.
  *
  * <pre>
  *   FOLDER/setup.properties   the {@link SetupPlan}

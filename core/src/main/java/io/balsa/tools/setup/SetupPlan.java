@@ -161,7 +161,7 @@ record SetupPlan(Store store, Map<String, String> shared, NavigableMap<Integer, 
                 settings.putIfAbsent("etcd." + key, settings.get(key));
             }
         }
-        // The gateway and the range store are other modules, which check their settings when they start.
+        // The gateway and the range store are other modules, so the command lets their server check the rest.
         final String ofModule = store == Store.RANGES ? "ranges." : "etcd.";
         final Properties ofNode = new Properties();
         ofNode.putAll(settings);

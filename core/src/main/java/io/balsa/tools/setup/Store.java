@@ -1,8 +1,10 @@
 package io.balsa.tools.setup;
 
 /** What differs between the machines of the two stores. Their files have different names, so that both fit into {@code /etc/balsa}. */
-enum Store {
+public enum Store {
+    /** Nodes of the key-value store. */
     KEY_VALUE("node", "authorities.pem", 7400, "/var/lib/balsa", "cluster"),
+    /** Hosts of the range store. */
     RANGES("ranges", "ranges-authorities.pem", 7600, "/var/lib/balsa-ranges", "ranges");
 
     /** Name of the settings, the certificate and the key, without the extension. */

@@ -1,5 +1,5 @@
 /**
- * {@code scripts/setup}: writes the authority, the certificates and the settings of a cluster on several machines.
+ * {@code balsa setup}: writes the authority, the certificates and the settings of a cluster on several machines.
  *
  * <p>{@code SetupPlan} decides the ids and the settings, {@code SetupFolder} writes the files, and {@code SetupCommand} talks to the operator.
  */

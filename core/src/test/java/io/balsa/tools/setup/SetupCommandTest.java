@@ -7,6 +7,7 @@ import io.balsa.client.ClientConfig;
 import io.balsa.client.FreePorts;
 import io.balsa.kv.KvClient;
 import io.balsa.kv.KvStateMachine;
+import io.balsa.kv.tools.server.ServerProgram;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.RaftNode;
 import io.balsa.node.SettingsFile;
@@ -49,8 +50,9 @@ class SetupCommandTest {
         final String[] arguments = Stream.concat(
                         Stream.of("--dir", place.resolve(folder) + ""), Stream.of(words.split(" ")))
                 .toArray(String[]::new);
-        final int exitCode = CommandLines.run(
-                CommandLines.of(new SetupCommand(out)).setErr(new PrintWriter(out, true, UTF_8)), out, arguments);
+        final SetupCommand command = new SetupCommand(out, Store.KEY_VALUE, ServerProgram::checkSettings);
+        final int exitCode =
+                CommandLines.run(CommandLines.of(command).setErr(new PrintWriter(out, true, UTF_8)), out, arguments);
         return exitCode + " " + bytes.toString(UTF_8);
     }
 
@@ -182,12 +184,22 @@ class SetupCommandTest {
         "--admin anna 10.0.0.300, not a host",
         "--admin anna 10.0.0.1 --cluster-id 0, cluster",
         "--admin anna 10.0.0.1 --days 0, out of range",
+        "--admin anna 10.0.0.1 --set threading.mode=INVOKER, threading.mode",
         "--admin anna 10.0.0.1 --set tick.ms=x, tick.ms"
     })
     void shouldWriteNothingWhenAnArgumentIsWrong(final String words, final String message) {
         assertThat(run("a", words)).startsWith("2 ").contains(message);
 
         assertThat(place).isEmptyDirectory();
+    }
+
+    @Slow
+    @Test
+    @OnlyOnLinux("quotes of the shell")
+    void shouldQuoteThePathInItsAdvice() {
+        assertThat(run("my keys", "--admin anna 10.0.0.1"))
+                .contains("export BALSA_AT='" + place.resolve("my keys/user-anna/client.properties") + "'")
+                .contains("export BALSA_TLS=\"$BALSA_AT\"");
     }
 
     @Test

@@ -5,6 +5,7 @@ import io.balsa.client.RequestRejectedException;
 import io.balsa.ranges.RangeBackup;
 import io.balsa.ranges.Transaction;
 import io.balsa.ranges.client.StoreClient;
+import io.balsa.ranges.protocol.In;
 import io.balsa.ranges.protocol.Restore;
 import io.balsa.statemachine.RestoreEpoch;
 import java.io.IOException;
@@ -74,6 +75,9 @@ public final class BackupReader {
                 client.await(() -> client.markRanges(true));
                 return;
             } catch (final RequestRejectedException e) {
+                if (!String.valueOf(e.getMessage()).contains(In.MALFORMED)) {
+                    throw e;
+                }
                 if (tries == MOST_TRIES) {
                     throw new RequestRejectedException(
                             "a restore needs this release on all hosts; upgrade them, and remove"

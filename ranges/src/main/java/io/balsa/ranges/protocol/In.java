@@ -14,6 +14,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads what {@link Out} has written. Other bytes cause a {@link CommandRejectedException}, so read a request whole before any change. */
 public final class In {
+    /** Begins the rejection of a message that the release or the active command version lacks. */
+    public static final String MALFORMED = "not a message of this release of the range store";
+
     private final byte[] buffer;
     private int position;
 
@@ -146,7 +149,7 @@ public final class In {
     }
 
     private CommandRejectedException malformed() {
-        return new CommandRejectedException("not a message of this release of the range store: offset=" + position
+        return new CommandRejectedException(MALFORMED + ": offset=" + position
                 + ", length=" + buffer.length + "; use RangeStore, and upgrade the hosts before the clients");
     }
 }

@@ -47,7 +47,7 @@ record LocalSettings(Path folder) {
         return configOf(ServerOptions.read(fileOf(id)));
     }
 
-    private static NodeConfig configOf(final Properties settings) {
+    static NodeConfig configOf(final Properties settings) {
         final Properties ofHost = (Properties) settings.clone();
         RangeSettings.takeFrom(ofHost);
         return HostSettings.adapt(NodeConfig.fromProperties(ofHost));

@@ -75,8 +75,9 @@ final class JoinCommand implements Callable<Integer> {
     @Option(
             names = "--advertise",
             paramLabel = "ADDRESS",
-            description = "Address at which others reach the new node, as HOST or HOST:PEER_PORT:CLIENT_PORT. Default"
-                    + " host: the address from which this machine reaches the members. Default ports: free ports,"
+            description = "Address at which others reach the new node, as HOST or HOST:PEER_PORT:CLIENT_PORT. Default:"
+                    + " the address in the node's own --config. Without one, the address from which this machine"
+                    + " reaches the members, and free ports,"
                     + " starting at " + ClusterStart.DEFAULT_FIRST_PORT + ".")
     private @Nullable String advertise;
 
@@ -90,7 +91,8 @@ final class JoinCommand implements Callable<Integer> {
             names = "--config",
             paramLabel = "FILE",
             description = "Further settings of the new node, such as those for TLS. You can use the file of"
-                    + " another member: the keys advertise, members, data.dir, witness and zone are ignored.")
+                    + " another member. The address, witness and zone apply only if its node.id is that of"
+                    + " --node-id; members and data.dir never do.")
     private @Nullable Path config;
 
     @Option(names = "--witness", description = ClusterProgram.WITNESS)
@@ -217,10 +219,17 @@ final class JoinCommand implements Callable<Integer> {
     /** Returns the settings from the file and the options. */
     Properties givenSettings() {
         final Properties settings = config == null ? new Properties() : ServerOptions.read(config);
+        if (!Integer.toString(nodeId).equals(settings.getProperty("node.id"))) {
+            settings.remove("advertise");
+            settings.remove(NodeSetting.ZONE.key());
+            settings.remove(NodeSetting.WITNESS.key());
+        } else if (settings.containsKey("members")) {
+            Stream.of(settings.getProperty("members").split(",", -1))
+                    .map(Member::parse)
+                    .filter(member -> member.nodeId() == nodeId)
+                    .forEach(self -> settings.putIfAbsent("advertise", self.address()));
+        }
         OTHERS_KEYS.forEach(settings::remove);
-        settings.remove("advertise");
-        settings.remove(NodeSetting.ZONE.key());
-        settings.remove(NodeSetting.WITNESS.key());
         if (isWitness) {
             WitnessSettings.applyTo(settings);
         }

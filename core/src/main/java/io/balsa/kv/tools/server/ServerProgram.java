@@ -123,6 +123,18 @@ public final class ServerProgram implements Callable<Integer> {
         }
     }
 
+    /**
+     * Checks the settings of a node and its gateways for another machine.
+     *
+     * @throws IllegalArgumentException if the node would reject them on any machine
+     */
+    public static void checkSettings(final Properties settings) {
+        final Properties copy = (Properties) settings.clone();
+        try (KvGateways gateways = KvGateways.of(copy)) {
+            gateways.checkSettings(nodeConfig(copy));
+        }
+    }
+
     private static NodeConfig nodeConfig(final Properties properties) {
         final NodeConfig nodeConfig =
                 NodeProfile.defaults().properties(properties).build();

@@ -99,6 +99,29 @@ class JoinCommandTest {
     }
 
     @Test
+    void shouldTakeTheAddressZoneAndKindFromTheFileOfTheNewNodeOnly(@TempDir final Path folder) throws IOException {
+        final String text = "node.id=8\nadvertise=10.0.0.8:7400:7401\nzone=2\nwitness=1\n";
+        final String config = "--config=" + Files.writeString(folder.resolve("own"), text);
+
+        assertThat(settings(folder, "--seed=unused", config, "--node-id=8"))
+                .containsEntry("advertise", "10.0.0.8:7400:7401")
+                .containsEntry("zone", "2")
+                .containsEntry("witness", "1");
+        assertThat(settings(folder, "--seed=unused", config, "--node-id=8", "--advertise=10.0.1.8"))
+                .containsEntry("advertise", "10.0.1.8");
+        assertThat(settings(folder, "--seed=unused", config, "--node-id=9")).isEmpty();
+        assertThat(settings(folder, "--seed=unused", config)).isEmpty();
+    }
+
+    @Test
+    void shouldTakeTheAddressFromTheMembersInTheFileOfTheNewNode(@TempDir final Path folder) throws IOException {
+        final Path own = Files.writeString(folder.resolve("own"), "node.id=2\nmembers=1=a:1:2,2=b:3:4\n");
+
+        assertThat(settings(folder, "--seed=unused", "--config=" + own, "--node-id=2"))
+                .containsEntry("advertise", "b:3:4");
+    }
+
+    @Test
     void shouldGiveAWitnessNoSettingsThatNeedData(@TempDir final Path folder) throws IOException {
         final Path other = Files.writeString(folder.resolve("other"), "archive.dir=a\netcd.port=2379\ntick.ms=20\n");
 

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Installs the package on this machine, and starts its service. See scripts/install --help
+# Installs the package on this machine, and starts its service. See balsa install --help
 set -euo pipefail
 . "$(dirname "$(readlink -f "$0" 2>/dev/null || echo "$0")")/lib.sh"
 
