@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record Caller(Kind kind, String user) {
     /** A client without a certificate, or with one that names neither a user nor a node of this cluster. */
-    public static final Caller ANONYMOUS = client(CertificateUser.NONE);
+    public static final Caller ANONYMOUS = new Caller(Kind.CLIENT, CertificateUser.NONE);
 
     public static final Caller MEMBER = new Caller(Kind.MEMBER, CertificateUser.NONE);
     public static final Caller OWN_PROCESS = new Caller(Kind.OWN_PROCESS, CertificateUser.NONE);
@@ -28,7 +28,7 @@ public record Caller(Kind kind, String user) {
 
     /** Returns a client whose certificate names this user; the name is empty if there is none. */
     public static Caller client(final String user) {
-        return new Caller(Kind.CLIENT, user);
+        return user.isEmpty() ? ANONYMOUS : new Caller(Kind.CLIENT, user);
     }
 
     /** Returns the holder of a verified certificate. */

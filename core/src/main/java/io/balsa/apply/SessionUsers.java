@@ -2,9 +2,8 @@ package io.balsa.apply;
 
 import io.balsa.access.Administrators;
 import io.balsa.access.Caller;
-import io.balsa.client.ClientPort;
 import io.balsa.statemachine.StateMachine;
-import java.util.function.Supplier;
+import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,7 +21,7 @@ public final class SessionUsers {
     private final int since;
     private final CommandVersion version;
     private final SessionTable sessions;
-    private @Nullable Supplier<ClientPort> port;
+    private LongFunction<@Nullable Caller> callers = _ -> Caller.ANONYMOUS;
     private Administrators administrators = Administrators.DEFAULT;
 
     SessionUsers(final int since, final CommandVersion version, final SessionTable sessions) {
@@ -31,9 +30,9 @@ public final class SessionUsers {
         this.sessions = sessions;
     }
 
-    /** Sets the port that knows the caller of each connection, and the node's rule for them. By default, all callers are anonymous. */
-    public void useConnections(final Supplier<ClientPort> ofClients, final Administrators rule) {
-        port = ofClients;
+    /** Sets what knows the caller of each connection, and the node's rule for them. By default, all callers are anonymous. */
+    public void useConnections(final LongFunction<@Nullable Caller> ofConnections, final Administrators rule) {
+        callers = ofConnections;
         administrators = rule;
     }
 
@@ -63,11 +62,12 @@ public final class SessionUsers {
 
     /** Returns the user of a connection; empty if it has none or is closed. */
     String ofConnection(final long connectionId) {
-        return port == null ? "" : port.get().userOf(connectionId);
+        final Caller caller = callerOf(connectionId);
+        return caller == null ? "" : caller.user();
     }
 
     /** Returns null if the connection is closed. */
     public @Nullable Caller callerOf(final long connectionId) {
-        return port == null ? Caller.ANONYMOUS : port.get().callerOf(connectionId);
+        return callers.apply(connectionId);
     }
 }

@@ -55,7 +55,7 @@ public final class KvStateMachine implements TimedStateMachine {
     private final KvRequest request;
     private final StoreRoom room;
     private final GatewayKeys keys = new GatewayKeys();
-    private final KvRenumbering renumbering = new KvRenumbering(() -> parts().store, this::publish);
+    private final KvRenumbering renumbering;
     private @Nullable Timers timers;
     private KvParts parts;
     private volatile LongConsumer revisionListener = revision -> {};
@@ -74,6 +74,7 @@ public final class KvStateMachine implements TimedStateMachine {
 
     KvStateMachine(final StoreRoom room) {
         BufferAccess.check();
+        renumbering = new KvRenumbering(() -> parts().store, this::publish);
         this.room = room;
         request = new KvRequest();
         parts = newParts();

@@ -1,15 +1,16 @@
 package io.balsa.node.replica;
 
 import io.balsa.access.Administrators;
+import io.balsa.access.Caller;
 import io.balsa.apply.ApplyAgent;
 import io.balsa.apply.ReadQueue;
 import io.balsa.apply.SessionTable;
 import io.balsa.apply.WitnessMachine;
-import io.balsa.client.ClientPort;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeSetting;
 import io.balsa.statemachine.StateMachine;
-import java.util.function.Supplier;
+import java.util.function.LongFunction;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The state machine of a replica that does not run yet. Loading its snapshot may take long, so that is a step of its own. A
@@ -50,9 +51,9 @@ public final class StartingState {
         recovery.loadSnapshot(apply);
     }
 
-    /** Sets the port that knows the callers, and who may administer. Called before the replica's first turn. */
-    public void useCallers(final Supplier<ClientPort> port, final Administrators rule) {
-        apply.state().users().useConnections(port, rule);
+    /** Sets what knows the caller of each connection, and who may administer. Called before the replica's first turn. */
+    public void useCallers(final LongFunction<@Nullable Caller> callers, final Administrators rule) {
+        apply.state().users().useConnections(callers, rule);
     }
 
     public NodeRecovery recovery() {

@@ -91,9 +91,8 @@ public final class ComparisonChecker implements ServiceMachines {
         final long queryCount = node.replica().applier().queryCount();
         if (index != 0) {
             quarantines.put(nodeId, new Seen(node, index, queryCount));
-            final boolean isSame = before != null && before.node.equals(node) && before.index == index;
             require(
-                    !isSame || before.queryCount == queryCount,
+                    before == null || !before.node.equals(node) || before.index != index || before.queryCount == queryCount,
                     PROPERTY,
                     "node=%d answers queries in its quarantine",
                     nodeId);
