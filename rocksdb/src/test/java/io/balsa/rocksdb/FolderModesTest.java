@@ -44,6 +44,7 @@ class FolderModesTest {
                 BalsaClient client = BalsaClient.open(ClientConfig.of(node))) {
             new TypedClient<>(client, CODECS).command("secret");
             SnapshotRequest.send(ClientConfig.of(node));
+            Spin.poll(() -> node.status().snapshotIndex() > 0);
         }
 
         assertTablesAreInClosedFolders();
@@ -59,6 +60,7 @@ class FolderModesTest {
             Spin.join(host.create(0, 1));
             new TypedClient<>(host.group(0).client(), CODECS).command("secret");
             SnapshotRequest.send(ClientConfig.of(host));
+            Spin.poll(() -> host.group(0).status().snapshotIndex() > 0);
         }
 
         assertTablesAreInClosedFolders();

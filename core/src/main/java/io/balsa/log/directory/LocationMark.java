@@ -87,8 +87,7 @@ public record LocationMark(String self, boolean isLocal, List<String> members, S
     }
 
     private String text() {
-        final String lines =
-                "format=1\nself=" + self + "\nlocal=" + isLocal + "\nmembers=" + String.join(",", members)
+        final String lines = "format=1\nself=" + self + "\nlocal=" + isLocal + "\nmembers=" + String.join(",", members)
                 + "\nlistening=" + listening + "\ndirectory=" + directory + "\n";
         final CRC32C checksum = new CRC32C();
         checksum.update(lines.getBytes(StandardCharsets.UTF_8));

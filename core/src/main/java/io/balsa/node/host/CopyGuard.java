@@ -44,7 +44,8 @@ public final class CopyGuard {
             return;
         }
         final boolean isSameAddress = mark.self().equals(config.self().toString());
-        // With bind, a copy starts even if its address still leads to the original: on the same machine, or on another one.
+        // With bind, a copy starts even if its address still leads to the original: on the same machine, or on another
+        // one.
         final boolean isBeside = !mark.listening().equals(config.listening().address())
                 && !mark.directory().equals(directoryOf(config));
         final boolean hasMoved = !isSameAddress
@@ -57,8 +58,10 @@ public final class CopyGuard {
                     "this data directory may be a copy, which would take the place of its node: path="
                             + directory + ", was started as " + mark.self()
                             + (!isSameAddress
-                            ? ", now " + config.self()
-                            : isBeside ? ", with another data.dir and another bind" : ", which is another machine")
+                                    ? ", now " + config.self()
+                                    : isBeside
+                                            ? ", with another data.dir and another bind"
+                                            : ", which is another machine")
                             + "; to move the node, make sure that it never starts at its old place again, and delete "
                             + LocationMark.pathIn(directory) + ". For tests, restore a backup instead");
         }
@@ -82,7 +85,8 @@ public final class CopyGuard {
     }
 
     private static String directoryOf(final NodeConfig config) {
-        return URLEncoder.encode(config.dataDirectory().toAbsolutePath().normalize().toString(), StandardCharsets.UTF_8);
+        return URLEncoder.encode(
+                config.dataDirectory().toAbsolutePath().normalize().toString(), StandardCharsets.UTF_8);
     }
 
     /** Records the place of a locked directory. A node must also start on a full disk, so a failure is only logged. */

@@ -149,7 +149,7 @@ public final class In {
     }
 
     private CommandRejectedException malformed() {
-        return new CommandRejectedException(MALFORMED + ": offset=" + position
-                + ", length=" + buffer.length + "; use RangeStore, and upgrade the hosts before the clients");
+        return new CommandRejectedException(MALFORMED + ": offset=" + position + ", length=" + buffer.length
+                + "; use RangeStore, and upgrade the hosts before the clients");
     }
 }

@@ -92,7 +92,10 @@ public final class ComparisonChecker implements ServiceMachines {
         if (index != 0) {
             quarantines.put(nodeId, new Seen(node, index, queryCount));
             require(
-                    before == null || !before.node.equals(node) || before.index != index || before.queryCount == queryCount,
+                    before == null
+                            || !before.node.equals(node)
+                            || before.index != index
+                            || before.queryCount == queryCount,
                     PROPERTY,
                     "node=%d answers queries in its quarantine",
                     nodeId);
