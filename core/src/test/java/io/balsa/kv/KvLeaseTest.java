@@ -241,6 +241,16 @@ class KvLeaseTest {
         assertThat(hashOfSnapshot()).isEqualTo(kv.machine.stateHash());
     }
 
+    @Test
+    void shouldLoadItsSnapshotAfterEachUpgrade() throws IOException {
+        for (int version = KvRequestLayout.LEASE_TERMS_SINCE; version <= KvRequestLayout.COMMAND_VERSION; version++) {
+            kv.raiseVersion(version);
+            client.grantLease(Duration.ofMillis(TTL_MS));
+
+            assertThat(hashOfSnapshot()).as("version %d", version).isEqualTo(kv.machine.stateHash());
+        }
+    }
+
     private long hashOfSnapshot() throws IOException {
         final MemorySnapshot bytes = new MemorySnapshot();
         try (StateSnapshot snapshot = kv.machine.beginSnapshot();

@@ -64,7 +64,7 @@ public final class KvLeases {
     private static final UnsafeBuffer TERM = new UnsafeBuffer("leader".getBytes(US_ASCII));
     /**
      * Key in the store's system map, from {@link KvRequestLayout#LEASE_WORK_SINCE}. Its version field is 1 plus the number of leases and keys
-     * that timers have deleted since the last pulse. From {@link KvRequestLayout#MEASURED_WAITS_SINCE}, it is 0.
+     * that timers have deleted since the last pulse. From {@link KvRequestLayout#MEASURED_WAITS_SINCE}, the key is absent.
      */
     private static final UnsafeBuffer WORK = new UnsafeBuffer("expired".getBytes(US_ASCII));
     /** The speed of deleting that a slow machine reaches. The real speed differs between replicas, so it must not change the state. */
@@ -168,8 +168,11 @@ public final class KvLeases {
         }
         final boolean estimatesWork = command.version() >= KvRequestLayout.LEASE_WORK_SINCE
                 && command.version() < KvRequestLayout.MEASURED_WAITS_SINCE;
-        if (estimatesWork != (stored(WORK) != 0)) {
-            store(WORK, estimatesWork ? 1 : 0);
+        final boolean hasEstimate = store.system().seek(WORK, 0, WORK.capacity());
+        if (estimatesWork && !hasEstimate) {
+            store(WORK, 1);
+        } else if (!estimatesWork && hasEstimate) {
+            store.system().remove();
         }
     }
 
