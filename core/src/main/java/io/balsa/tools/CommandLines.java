@@ -127,7 +127,7 @@ public final class CommandLines {
         if (text.contains("\uFFFD")) {
             throw new IllegalArgumentException(
                     "a text has undecodable bytes or the character U+FFFD: " + what + ", encoding="
-                            + System.getProperty("native.encoding") + "; set LC_ALL=C.UTF-8, and write it in UTF-8");
+                            + System.getProperty("native.encoding") + "; set LC_ALL=C.UTF-8 in the environment of the process, and write it in UTF-8");
         }
     }
 

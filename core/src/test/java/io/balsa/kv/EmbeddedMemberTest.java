@@ -48,10 +48,11 @@ class EmbeddedMemberTest {
         final CompletableFuture<KvWrite> write = Background.supply(() -> first.put(bytes("a"), bytes("1")));
 
         final KvClient second = start(2);
+        final KvClient third = start(3);
 
         assertThat(Spin.join(write).isApplied()).isTrue();
         assertThat(second.get(bytes("a"))).isNotNull();
-        assertThat(start(3).get(bytes("a"))).isNotNull();
+        assertThat(third.get(bytes("a"))).isNotNull();
     }
 
     @Test
@@ -71,6 +72,7 @@ class EmbeddedMemberTest {
     void shouldTryTheOtherAddressesWhenOnlyTheFirstIsAPeerPort() {
         start(1);
         start(2);
+        start(3);
         final ClientConfig config = ClientConfig.builder()
                 .members("127.0.0.1:" + members.get(0).peerPort() + ","
                         + members.get(1).clientAddress())

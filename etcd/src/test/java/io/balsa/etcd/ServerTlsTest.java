@@ -154,7 +154,10 @@ final class ServerTlsTest {
 
             // A certificate needs no login, and so no majority.
             nodes.remove(1 - nodes.indexOf(follower)).close();
-            assertThat(root.snapshot()).toIterable().isNotEmpty();
+            assertThat(root.send(new ApiClient.Call<>(
+                            KVGrpc.getRangeMethod(),
+                            RANGE.toBuilder().setSerializable(true).build())))
+                    .startsWith("header");
         } finally {
             CloseHelper.closeAll(nodes);
         }

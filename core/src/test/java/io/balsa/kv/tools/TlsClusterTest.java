@@ -28,6 +28,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.agrona.CloseHelper;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -108,6 +109,7 @@ class TlsClusterTest {
     @Thorough
     @Test
     void shouldTryTheOtherMembersWhenOnlyTheFirstOneRequiresTls() {
+        found();
         restart(1, authority.node(TlsMode.REQUIRED, CLUSTER_ID, 1));
         restart(2, TlsConfig.OFF);
         restart(3, TlsConfig.OFF);
@@ -138,6 +140,7 @@ class TlsClusterTest {
     @Thorough
     @Test
     void shouldRejectAMemberWithTheCertificateOfAnotherNode() {
+        found();
         restart(1, authority.node(TlsMode.REQUIRED, CLUSTER_ID, 1));
         restart(2, authority.node(TlsMode.REQUIRED, CLUSTER_ID, 2));
         restart(3, authority.node(TlsMode.REQUIRED, CLUSTER_ID, 2));
@@ -192,6 +195,15 @@ class TlsClusterTest {
             assertThat(client.getInputStream().read()).isEqualTo(-1);
             assertThat(peer.getInputStream().read()).isEqualTo(-1);
         }
+    }
+
+    /** A new cluster needs all its members once. */
+    private void found() {
+        for (int nodeId = 1; nodeId <= nodes.length; nodeId++) {
+            restart(nodeId, TlsConfig.OFF);
+        }
+        Spin.poll(() -> Stream.of(nodes).allMatch(node -> node.appliedIndex() > 0));
+        CloseHelper.closeAll(nodes);
     }
 
     private void restart(final int nodeId, final TlsConfig tls) {
