@@ -65,7 +65,10 @@ public record Administrators(List<String> names, TlsMode tls) {
     public String refusal(final Caller caller, final Login login) {
         if (login.kind() == Login.Kind.OTHER) {
             return "administration needs a user with the role root, or a certificate whose name is in admin.users"
-                    + (login.user().isEmpty() ? ": the client has no login, or the password is wrong" : ": user=" + login.user()) + "; log in, for example with --user";
+                    + (login.user().isEmpty()
+                            ? ": the client has no login, or the password is wrong"
+                            : ": user=" + login.user())
+                    + "; log in, for example with --user";
         }
         return "this client is not an administrator: user=" + (caller.user().isEmpty() ? "none" : caller.user()) + "; "
                 + (tls == TlsMode.OFF

@@ -125,9 +125,9 @@ public final class CommandLines {
      */
     public static void requireDecoded(final String what, final String text) {
         if (text.contains("\uFFFD")) {
-            throw new IllegalArgumentException(
-                    "a text has undecodable bytes or the character U+FFFD: " + what + ", encoding="
-                            + System.getProperty("native.encoding") + "; set LC_ALL=C.UTF-8 in the environment of the process, and write it in UTF-8");
+            throw new IllegalArgumentException("a text has undecodable bytes or the character U+FFFD: " + what
+                    + ", encoding=" + System.getProperty("native.encoding")
+                    + "; set LC_ALL=C.UTF-8 in the environment of the process, and write it in UTF-8");
         }
     }
 

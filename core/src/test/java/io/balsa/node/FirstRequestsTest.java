@@ -24,6 +24,8 @@ class FirstRequestsTest {
                 size,
                 (hostId, groupId) -> new KvStateMachine(),
                 config -> config.set(NodeSetting.APPLY_THREAD, applyThread))) {
+            IntStream.rangeClosed(1, size)
+                    .forEach(id -> Spin.join(hosts.host(id).initCluster()));
             IntStream.rangeClosed(running + 1, size).forEach(hosts::stop);
             for (int hostId = 1; hostId <= running; hostId++) {
                 Spin.join(hosts.host(hostId)

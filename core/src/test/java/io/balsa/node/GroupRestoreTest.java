@@ -462,9 +462,16 @@ class GroupRestoreTest extends SplittingHosts {
         hosts.stop(3);
         IntStream.of(1, 2).forEach(this::wipe);
         IntStream.of(1, 2).forEach(hosts::start);
+        // Only a host that answers with a wrong, empty directory lets the others begin again.
+        final NodeConfig third = hosts.config(3).build();
+        hosts.start(hosts.config(3)
+                .dataDirectory(third.dataDirectory().resolveSibling("mistyped"))
+                .build());
+        IntStream.of(1, 2).forEach(id -> Spin.join(hosts.host(id).initCluster()));
+        hosts.stop(3);
         IntStream.of(1, 2).forEach(id -> Spin.join(hosts.host(id).create(5, 1, 2, 3)));
         hosts.leader(5);
-        hosts.start(3);
+        hosts.start(third);
 
         Spin.until(() ->
                 !events.linesWith("group 5: two replicas ignore each other").isEmpty());
