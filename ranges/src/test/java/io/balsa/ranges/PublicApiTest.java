@@ -31,7 +31,8 @@ class PublicApiTest {
         for (final String module : List.of("consensus", "core")) {
             exported.addAll(found(EXPORT, Path.of("..", module, "src/main/module/module-info.java")));
         }
-        final List<String> ofCommands = List.of("io.balsa.tools", "picocli", "com.fasterxml", "io.balsa.ranges.tools");
+        final List<String> ofCommands =
+                List.of("io.balsa.tools", "io.balsa.tools.setup", "picocli", "com.fasterxml", "io.balsa.ranges.tools");
         final List<Path> sources;
         try (Stream<Path> files = Files.walk(Path.of("src/main/java"))) {
             sources = files.filter(file -> file.toString().matches(".*[A-Z]\\w*\\.java"))
