@@ -113,7 +113,10 @@ class ApplyThreadTest {
 
     @Test
     void shouldCommitWithAFollowerThatRestoresSlowly() {
-        final RaftNode leader = start(2);
+        start(3);
+        nodes.removeLast().close();
+        client.command(REQUEST);
+        final RaftNode leader = leader();
         while (leader.status().firstIndex() <= 1) {
             Spin.join(burst());
         }
