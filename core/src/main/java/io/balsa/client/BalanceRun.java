@@ -21,7 +21,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -154,9 +153,7 @@ final class BalanceRun {
     }
 
     static Inventory afterDrain(final Inventory inventory, final int hostId) {
-        return inventory
-                .with(hostId, inventory.groupsOf(hostId), false)
-                .with(hostId, IntStream.of(Inventory.DRAINED), true);
+        return inventory.withReplicas(hostId, inventory.groupsOf(hostId), false).withDrain(hostId, true);
     }
 
     private void runRound(final HostSurvey survey, final Queue<List<BalanceStep>> groups) {

@@ -113,7 +113,7 @@ public final class ClusterInit {
     }
 
     private Round ask(final List<String> addresses, final boolean isOrder) {
-        final byte[] call = HostCall.init(isOrder).encode();
+        final byte[] call = new HostCall.Init(isOrder).encode();
         final Map<String, Status> answers = new LinkedHashMap<>();
         final List<String> problems = new ArrayList<>();
         boolean hasGroups = false;

@@ -14,6 +14,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
@@ -125,7 +126,12 @@ public final class HostAdmin {
                 for (final Operation operation : List.of(Operation.CREATE, Operation.JOIN)) {
                     final IntStream ids = IntStream.rangeClosed(firstGroupId, lastId(firstGroupId, count))
                             .filter(id -> needed(survey.groups().get(id), hostId) == operation);
-                    callsFor(operation, ids, members).forEach(call -> calls.change(survey, hostId, call));
+                    callsFor(
+                                    ids,
+                                    (first, number) -> operation == Operation.CREATE
+                                            ? new HostCall.Create(first, number, members)
+                                            : new HostCall.Join(first, number, members, 0, 0, 0))
+                            .forEach(call -> calls.change(survey, hostId, call));
                 }
             });
         }
@@ -157,7 +163,7 @@ public final class HostAdmin {
         final List<ReplicaReport> replicas =
                 Objects.requireNonNull(survey.groups().get(groupId));
         try (HostCalls calls = new HostCalls(config)) {
-            calls.change(survey, hostId, HostCall.join(replicas.get(0)));
+            calls.change(survey, hostId, HostCall.Join.of(replicas.get(0)));
         }
     }
 
@@ -186,17 +192,13 @@ public final class HostAdmin {
             chosen.forEach(hostId -> HostCalls.addressOf(survey, hostId));
             final List<HostCall> dissolutions = hostIds.length == 0 ? dissolutions(survey) : List.of();
             // Empty calls, so that a host that refuses the caller does so before any other deletes a replica.
-            chosen.forEach(
-                    hostId -> calls.change(survey, hostId, HostCall.of(Operation.REMOVE, firstGroupId, 0, List.of())));
+            chosen.forEach(hostId -> calls.change(survey, hostId, new HostCall.Remove(firstGroupId, 0)));
             int removed = 0;
             for (final HostStatus host : survey.withEnded().hosts().values()) {
                 if (chosen.contains(host.hostId())) {
                     final List<HostCall> removals = hostIds.length == 0
                             ? dissolutions
-                            : callsFor(
-                                    Operation.REMOVE,
-                                    host.replicas().stream().mapToInt(ReplicaReport::groupId),
-                                    List.of());
+                            : callsFor(host.replicas().stream().mapToInt(ReplicaReport::groupId), HostCall.Remove::new);
                     removals.forEach(call -> calls.change(survey, host.hostId(), call));
                     removed += host.replicas().size();
                 }
@@ -211,7 +213,7 @@ public final class HostAdmin {
         Inventory rest = survey.inventory();
         for (final int hostId : hostIds.length == 0 ? rest.hostIds().toArray() : hostIds) {
             final boolean takesAll = hostIds.length == 0 && !survey.hosts().containsKey(hostId);
-            rest = rest.with(
+            rest = rest.withReplicas(
                     hostId,
                     rest.groupsOf(hostId)
                             .filter(id -> takesAll || survey.unseenGroups().containsKey(id)),
@@ -227,7 +229,7 @@ public final class HostAdmin {
                 .toArray();
         final List<String> missing = survey.silentHosts();
         for (int i = 0; i < unseenIds.length && !missing.isEmpty(); i++) {
-            final HostCall call = Standing.call(unseenIds[i]);
+            final HostCall call = new HostCall.AskStanding(unseenIds[i]);
             if (survey.hosts().keySet().stream()
                     .map(hostId -> calls.askIfKnown(survey, hostId, call))
                     .noneMatch(answer ->
@@ -255,12 +257,14 @@ public final class HostAdmin {
         final SortedMap<Integer, List<ReplicaReport>> groups =
                 new TreeMap<>(survey.withEnded().groups());
         survey.unseenGroups().keySet().forEach(id -> groups.put(id, List.of()));
-        return callsFor(Operation.REMOVE, groups.keySet().stream().mapToInt(id -> id), List.of()).stream()
-                .map(call -> call.with(groups.tailMap(call.groupId()).values().stream()
-                        .limit(call.count())
-                        .map(HostAdmin::originOf)
-                        .toList()))
-                .toList();
+        return callsFor(
+                groups.keySet().stream().mapToInt(id -> id),
+                (first, count) -> new HostCall.End(
+                        first,
+                        groups.tailMap(first).values().stream()
+                                .limit(count)
+                                .map(HostAdmin::originOf)
+                                .toList()));
     }
 
     private static long originOf(final List<ReplicaReport> replicas) {
@@ -279,13 +283,13 @@ public final class HostAdmin {
 
     /** Returns one call for each run of consecutive ids, so that their groups share a sync. */
     private static List<HostCall> callsFor(
-            final Operation operation, final IntStream groupIds, final List<Integer> members) {
+            final IntStream groupIds, final BiFunction<Integer, Integer, HostCall> callOfRun) {
         final List<HostCall> calls = new ArrayList<>();
         final int[] ids = groupIds.toArray();
         int start = 0;
         for (int end = 1; end <= ids.length; end++) {
             if (end == ids.length || ids[end] != ids[end - 1] + 1 || end - start == HostCall.MAX_COUNT) {
-                calls.add(HostCall.of(operation, ids[start], end - start, members));
+                calls.add(callOfRun.apply(ids[start], end - start));
                 start = end;
             }
         }

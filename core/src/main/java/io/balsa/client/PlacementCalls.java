@@ -7,7 +7,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
-import java.util.stream.IntStream;
 
 /** The calls with which {@link HostAdmin} steers placement, and changes the inventory. Threading: the calls block. */
 final class PlacementCalls {
@@ -84,13 +83,13 @@ final class PlacementCalls {
     int readmit(final int hostId, final Consumer<String> progress) {
         HostCalls.addressOf(survey, hostId);
         mark(hostId, false);
-        record(calls, survey, survey.inventory().with(hostId, IntStream.of(Inventory.DRAINED), false));
+        record(calls, survey, survey.inventory().withDrain(hostId, false));
         // Only a leader proves that the group still exists, and knows its members.
-        final List<HostCall> joins = calls.survey(0, Integer.MAX_VALUE).groups().values().stream()
+        final List<HostCall.Join> joins = calls.survey(0, Integer.MAX_VALUE).groups().values().stream()
                 .filter(replicas -> replicas.stream().noneMatch(replica -> replica.hostId() == hostId))
                 .map(replicas -> replicas.get(0))
                 .filter(first -> first.isLeader() && first.hasMember(hostId))
-                .map(HostCall::join)
+                .map(HostCall.Join::of)
                 .toList();
         for (int count = 1; count <= joins.size(); count++) {
             calls.change(survey, hostId, joins.get(count - 1));

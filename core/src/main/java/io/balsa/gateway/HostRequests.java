@@ -25,8 +25,8 @@ final class HostRequests {
     /** Limits the work, because the same thread also replicates the log. Further requests wait for the next cycle. */
     private static final int MOST_PER_CYCLE = 4;
 
-    private static final byte[] ORDER = HostCall.init(true).encode();
-    private static final byte[] FOUNDING_QUESTION = HostCall.init(false).encode();
+    private static final byte[] ORDER = new HostCall.Init(true).encode();
+    private static final byte[] FOUNDING_QUESTION = new HostCall.Init(false).encode();
 
     private final Queue<Runnable> finished = new ConcurrentLinkedQueue<>();
     private final Set<GatewayChannel> waiting = new HashSet<>();

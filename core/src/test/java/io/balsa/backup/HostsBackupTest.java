@@ -212,7 +212,8 @@ class HostsBackupTest {
     @ParameterizedTest(name = "group {0}")
     @ValueSource(ints = {0, 4})
     void shouldMissAnEndedGroupWhenALaterOneIsLost(final int lostId) {
-        final Inventory inventory = Inventory.EMPTY.withEnded(IntStream.of(0)).with(1, IntStream.of(lostId), true);
+        final Inventory inventory =
+                Inventory.EMPTY.withEnded(IntStream.of(0)).withReplicas(1, IntStream.of(lostId), true);
 
         assertThatThrownBy(() -> createWhileFirstGroupGoes(inventory, 1)).hasMessageContaining("groups [0]");
     }

@@ -292,7 +292,7 @@ class CompletenessTest extends CountingHosts {
     }
 
     private void awaitKnown(final int hostId, final int holderId, final int groupId) {
-        Spin.poll(() -> hosts.inventory(hostId).isSet(holderId, groupId));
+        Spin.poll(() -> hosts.inventory(hostId).holds(holderId, groupId));
     }
 
     private void restart(final int hostId) {

@@ -164,7 +164,6 @@ class DeletionGuardTest extends AdministeredHosts {
     }
 
     private void discard(final int hostId) {
-        RawHostCalls.send(
-                config(), hostId, new HostCall(HostCall.Operation.DISCARD, GROUP, 1, 0, 0, Long.MAX_VALUE, List.of()));
+        RawHostCalls.send(config(), hostId, new HostCall.Discard(GROUP, List.of()));
     }
 }

@@ -13,6 +13,7 @@ import io.balsa.client.RawHostCalls;
 import io.balsa.client.ReplicaReport;
 import io.balsa.client.RequestRejectedException;
 import io.balsa.client.SnapshotRequest;
+import io.balsa.client.hosts.CallFrame;
 import io.balsa.client.hosts.HostCall;
 import io.balsa.client.hosts.HostCall.Operation;
 import io.balsa.client.hosts.Leftovers;
@@ -41,7 +42,7 @@ class HostAdminTest extends CountingHosts {
 
         for (final Operation operation :
                 EnumSet.complementOf(EnumSet.of(Operation.LIST, Operation.INVENTORY, Operation.GONE))) {
-            assertThatThrownBy(() -> RawHostCalls.send(config(), 1, HostCall.of(operation, 5, 1, List.of(1))))
+            assertThatThrownBy(() -> RawHostCalls.send(config(), 1, CallFrame.of(operation, 5, 1, List.of(1))))
                     .isInstanceOf(RequestRejectedException.class)
                     .hasMessageContaining("admin.users");
         }
@@ -122,11 +123,10 @@ class HostAdminTest extends CountingHosts {
         admin().drain(away.hostId(), System.out::println);
         admin().join(7, 3);
 
-        assertThatThrownBy(() -> RawHostCalls.send(
-                        config(), 1, new HostCall(Operation.DISCARD, 7, 1, 0, 0, away.appliedIndex(), List.of())))
+        assertThatThrownBy(() -> RawHostCalls.send(config(), 1, new HostCall.Discard(7, List.of())))
                 .hasMessageContaining("may be in use");
-        assertThatThrownBy(() -> RawHostCalls.send(
-                        config(), 1, new HostCall(Operation.REPLACE, 7, 1, away.hostId(), 3, 0, away.voters())))
+        assertThatThrownBy(
+                        () -> RawHostCalls.send(config(), 1, new HostCall.Replace(7, away.hostId(), 3, away.voters())))
                 .hasMessageContaining("voters have changed");
 
         assertThat(hosts.leader(7).status().membership().members()).containsExactly(1);
@@ -139,7 +139,8 @@ class HostAdminTest extends CountingHosts {
         start(2, settings -> settings.adminUsers("*"));
         admin().create(7, 1, 2);
         add(2, 7);
-        final HostCall lateJoin = HostCall.join(admin().survey().groups().get(7).get(0));
+        final HostCall lateJoin =
+                HostCall.Join.of(admin().survey().groups().get(7).get(0));
         admin().remove(7, 1, 2);
         admin().create(7, 1, 1);
         add(1, 7);
@@ -158,7 +159,7 @@ class HostAdminTest extends CountingHosts {
         admin().create(7, 1, 1);
         add(1, 7);
         final HostSurvey before = admin().survey();
-        final HostCall lateJoin = HostCall.join(before.groups().get(7).get(0));
+        final HostCall lateJoin = HostCall.Join.of(before.groups().get(7).get(0));
         assertThat(Leftovers.find(admin().survey())).isEmpty();
         admin().remove(7, 1, 1);
         assertThat(Leftovers.find(admin().survey())).isEmpty();
@@ -187,8 +188,7 @@ class HostAdminTest extends CountingHosts {
                 .isEmpty();
 
         // An older release concludes that the group was removed.
-        assertThatThrownBy(() -> RawHostCalls.send(
-                        config(), 2, new HostCall(Operation.DISCARD, 7, 1, 0, 0, Long.MAX_VALUE, List.of())))
+        assertThatThrownBy(() -> RawHostCalls.send(config(), 2, new HostCall.Discard(7, List.of())))
                 .hasMessageContaining("may be in use");
         assertThat(add(2, 7)).isEqualTo(2);
     }
@@ -206,7 +206,7 @@ class HostAdminTest extends CountingHosts {
         admin().join(8, 3);
         admin().join(7, 3);
         final HostCall outdated =
-                HostCall.join(admin().survey(7).groups().get(7).get(0));
+                HostCall.Join.of(admin().survey(7).groups().get(7).get(0));
         hosts.stop(3);
 
         assertThat(admin().remove(0, HostCall.MAX_COUNT)).isEqualTo(HostCall.MAX_COUNT);

@@ -96,7 +96,7 @@ class HostReadinessTest extends CountingHosts {
     void shouldGiveUpALostReplicaWhenItsGroupServesWithoutTheHost() {
         begin("");
         createGroups(1);
-        Spin.poll(() -> hosts.inventory(1).isSet(3, 0));
+        Spin.poll(() -> hosts.inventory(1).holds(3, 0));
         empty(3);
 
         Spin.join(hosts.leader(0)

@@ -92,7 +92,7 @@ class LastCopyOnHostsTest extends AdministeredHosts {
     void shouldKeepTheLastCopyWhenTheOtherHistoryHasRemovedItsHost() {
         Spin.join(hosts.leader(GROUP).changeMembership(MembershipChange.of(Operation.REMOVE, 3)));
         hosts.start(3);
-        final HostCall discard = new HostCall(HostCall.Operation.DISCARD, GROUP, 1, 0, 0, Long.MAX_VALUE, List.of());
+        final HostCall discard = new HostCall.Discard(GROUP, List.of());
 
         Spin.until(() -> {
             final Throwable refusal = catchThrowable(() -> RawHostCalls.send(config(), 3, discard));

@@ -143,7 +143,7 @@ class PlacementTest extends AdministeredHosts {
         admin().pausePlacement(true);
         admin().create(0, 3, 1, 2);
         // A size marks the join of a move.
-        RawHostCalls.send(config(), 3, new HostCall(HostCall.Operation.JOIN, 0, 3, 0, 0, 1, List.of(1, 2)));
+        RawHostCalls.send(config(), 3, new HostCall.Join(0, 3, List.of(1, 2), 0, 1, 0));
         for (final int groupId : List.of(0, 1, 2)) {
             Spin.join(hosts.leader(groupId)
                     .changeMembership(MembershipChange.of(MembershipChange.Operation.ADD_LEARNER, 3)));

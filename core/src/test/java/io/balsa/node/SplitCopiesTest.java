@@ -185,8 +185,8 @@ class SplitCopiesTest extends SplittingHosts {
         start(3, false);
         admin().create(1, 1, 1);
         Spin.join(hosts.leader(1).submit(PurseMachine.command(Kind.ADD, 7)));
-        final HostCall late = HostCall.of(HostCall.Operation.REMOVE, 1, 1, List.of())
-                .with(List.of(admin().survey(1).groups().get(1).get(0).logOrigin()));
+        final HostCall late = new HostCall.End(
+                1, List.of(admin().survey(1).groups().get(1).get(0).logOrigin()));
         admin().remove(1, 1);
         splitWithoutHost3();
         IntStream.of(1, 2).forEach(id -> RawHostCalls.send(ClientConfig.of(hosts.clientAddresses()), id, late));

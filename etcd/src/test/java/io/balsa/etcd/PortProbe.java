@@ -11,6 +11,7 @@ import io.balsa.client.HostCalls;
 import io.balsa.client.ReadMode;
 import io.balsa.client.SnapshotRequest;
 import io.balsa.client.StatusProbe;
+import io.balsa.client.hosts.CallFrame;
 import io.balsa.client.hosts.HostCall;
 import io.balsa.client.hosts.RestoreCall;
 import io.balsa.codec.FrameChecksum;
@@ -142,8 +143,8 @@ final class PortProbe {
             case "HostRequest" -> {
                 final HostCall.Operation operation = HostCall.Operation.valueOf(name[1]);
                 callHost((operation == HostCall.Operation.INIT
-                                ? HostCall.init(true)
-                                : HostCall.of(operation, UNKNOWN_ID, 0, List.of(1)))
+                                ? new HostCall.Init(true).frame()
+                                : CallFrame.of(operation, UNKNOWN_ID, 0, List.of(1)))
                         .encode());
             }
             case "Restore" ->

@@ -16,38 +16,35 @@ public record BalanceStep(int hostId, HostCall call, int targetId) {
     }
 
     static BalanceStep lead(final int groupId, final int leaderId, final int toId) {
-        return new BalanceStep(
-                leaderId, new HostCall(HostCall.Operation.LEAD, groupId, 1, leaderId, toId, 0, List.of()), 0);
+        return new BalanceStep(leaderId, new HostCall.Lead(groupId, leaderId, toId), 0);
     }
 
     static BalanceStep replace(
             final int groupId, final int leaderId, final Collection<Integer> voters, final int fromId, final int toId) {
-        return new BalanceStep(
-                leaderId,
-                new HostCall(HostCall.Operation.REPLACE, groupId, 1, fromId, toId, 0, List.copyOf(voters)),
-                toId);
+        return new BalanceStep(leaderId, new HostCall.Replace(groupId, fromId, toId, List.copyOf(voters)), toId);
     }
 
     /** @param first the best informed replica of the group */
-    static BalanceStep discard(final ReplicaReport first, final int hostId, final long index) {
-        return new BalanceStep(hostId, HostCall.discard(first, index), 0);
+    static BalanceStep discard(final ReplicaReport first, final int hostId) {
+        return new BalanceStep(hostId, new HostCall.Discard(first.groupId(), first.voters()), 0);
     }
 
     /** Returns whether the step moves a leader or a voter, instead of preparing that or cleaning up. */
     public boolean isMove() {
-        return call.toId() != 0;
+        return call instanceof HostCall.Lead || (call instanceof HostCall.Replace replace && replace.toId() != 0);
     }
 
     @Override
     public String toString() {
-        final String move = " from host " + call.fromId() + " to host " + call.toId();
         return "group " + call.groupId() + ": "
-                + switch (call.operation()) {
-                    case JOIN -> "start an empty replica on host " + hostId;
-                    case DISCARD -> "delete the unused replica on host " + hostId;
-                    case LEAD -> "move the leader" + move;
-                    case REPLACE ->
-                        call.toId() == 0 ? "remove the learner on host " + call.fromId() : "move the voter" + move;
+                + switch (call) {
+                    case HostCall.Join _ -> "start an empty replica on host " + hostId;
+                    case HostCall.Discard _ -> "delete the unused replica on host " + hostId;
+                    case HostCall.Lead lead -> "move the leader from host " + lead.fromId() + " to host " + lead.toId();
+                    case HostCall.Replace replace
+                    when replace.toId() == 0 -> "remove the learner on host " + replace.fromId();
+                    case HostCall.Replace replace ->
+                        "move the voter from host " + replace.fromId() + " to host " + replace.toId();
                     default -> call.operation() + " on host " + hostId;
                 };
     }

@@ -18,7 +18,7 @@ public final class Leftovers {
                 .flatMap(replicas -> replicas.stream()
                         .filter(replica -> replica.commitIndex() == 0
                                 && (isOfOtherLog(replica, replicas.get(0)) || areAllWaiting(replicas)))
-                        .map(replica -> BalanceStep.discard(replicas.get(0), replica.hostId(), 0)))
+                        .map(replica -> BalanceStep.discard(replicas.get(0), replica.hostId())))
                 .toList();
     }
 

@@ -43,10 +43,10 @@ public record PlacementMarks(SortedMap<Integer, Integer> counters) {
 
     /** @param actingMs for how long the calling host acts; 0 for a client */
     public HostCall call(final long actingMs) {
-        return new HostCall(HostCall.Operation.MARK, 0, counters.size(), 0, 0, actingMs, List.of(), packed());
+        return new HostCall.Mark(this, actingMs);
     }
 
-    private List<Long> packed() {
+    List<Long> packed() {
         return counters.entrySet().stream()
                 .map(mark -> (long) mark.getKey() << Integer.SIZE | Integer.toUnsignedLong(mark.getValue()))
                 .toList();

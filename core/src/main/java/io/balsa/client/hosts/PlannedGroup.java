@@ -123,10 +123,10 @@ final class PlannedGroup {
                 steps.add(BalanceStep.lead(groupId, oldId, leaderId));
             }
             if (hasStopped(toId)) {
-                steps.add(BalanceStep.prepare(toId, HostCall.discard(now, now.appliedIndex())));
+                steps.add(BalanceStep.prepare(toId, new HostCall.Discard(groupId, now.voters())));
             }
             if (!isOn(toId) || hasStopped(toId) || (!now.hasMember(toId) && isForMove(toId, false))) {
-                steps.add(BalanceStep.prepare(toId, HostCall.joinForMove(now)));
+                steps.add(BalanceStep.prepare(toId, HostCall.Join.forMove(now)));
             }
             steps.add(BalanceStep.replace(groupId, leaderId, voters, fromId, toId));
             voters.remove(fromId);
@@ -139,7 +139,7 @@ final class PlannedGroup {
                 .filter(replica -> !Faults.hangs(replica) && !Leftovers.isOfOtherLog(replica, now))
                 .map(ReplicaReport::hostId)
                 .filter(id -> !now.hasMember(id) && !voters.contains(id))
-                .forEach(id -> steps.add(BalanceStep.discard(now, id, now.appliedIndex())));
+                .forEach(id -> steps.add(BalanceStep.discard(now, id)));
         return steps;
     }
 

@@ -45,10 +45,6 @@ public record Standing(
         return new Standing(kind, 0, 0, 0, List.of(), List.of(), new byte[0]);
     }
 
-    public static HostCall call(final int groupId) {
-        return HostCall.of(HostCall.Operation.STANDING, groupId, 1, List.of());
-    }
-
     public byte[] encode() {
         final ByteBuffer out = ByteBuffer.allocate(MAX_BYTES).order(ByteOrder.LITTLE_ENDIAN);
         out.put((byte) kind.ordinal()).putLong(origin).putLong(appliedIndex).putLong(appliedTerm);

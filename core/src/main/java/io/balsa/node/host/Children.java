@@ -1,5 +1,6 @@
 package io.balsa.node.host;
 
+import io.balsa.client.hosts.HostCall;
 import io.balsa.client.hosts.Standing;
 import io.balsa.client.hosts.Standing.Kind;
 import io.balsa.consensus.membership.Membership;
@@ -111,7 +112,7 @@ final class Children implements SplitHost {
                 .filter(hostId -> hostId != nodeId && !members.contains(hostId));
         return IntStream.concat(IntStream.of(peers.hostsWith(groupId)), holderIds)
                 .distinct()
-                .mapToObj(hostId -> CompletableFuture.completedFuture(Standing.call(groupId))
+                .mapToObj(hostId -> CompletableFuture.completedFuture(new HostCall.AskStanding(groupId))
                         .thenComposeAsync(
                                 call -> calls.call(hostId, call), groups.loops().get(0))
                         .thenApply(answer -> Standing.decode(answer).kind())

@@ -1,6 +1,7 @@
 package io.balsa.node.host;
 
 import io.balsa.client.Impairment;
+import io.balsa.client.hosts.HostCall;
 import io.balsa.client.hosts.HostDesk.Presence;
 import io.balsa.client.hosts.Standing;
 import io.balsa.client.hosts.Standing.Kind;
@@ -59,7 +60,7 @@ record DeletionGuard(int nodeId, Groups groups, PeerCalls calls, Supplier<IntStr
                         .filter(id -> asksAll
                                 || voterIds.contains(id)
                                 || group.loop.router().peerGroups().presence(id, groupId) == Presence.PRESENT)
-                        .mapToObj(id -> calls.call(id, Standing.call(groupId))
+                        .mapToObj(id -> calls.call(id, new HostCall.AskStanding(groupId))
                                 .thenApply(Standing::decode)
                                 .exceptionally(error -> Standing.of(Kind.UNSURE))
                                 .thenAccept(answer -> answers.put(id, answer)))

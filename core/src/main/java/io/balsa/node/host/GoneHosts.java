@@ -38,7 +38,7 @@ final class GoneHosts {
             holderIds.clear();
             drainedIds.clear();
             seen.hostIds().filter(seen::holdsAny).forEach(holderIds::add);
-            seen.holdersOf(Inventory.DRAINED).forEach(drainedIds::add);
+            seen.hostIds().filter(seen::isDrained).forEach(drainedIds::add);
         }
         boolean isChanged = false;
         for (final int id : addresses.addressedIds()) {

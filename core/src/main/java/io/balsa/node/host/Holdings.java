@@ -238,7 +238,7 @@ final class Holdings {
     }
 
     boolean isListed(final int groupId) {
-        return inventory.get().isSet(nodeId, groupId);
+        return inventory.get().holds(nodeId, groupId);
     }
 
     /** Returns whether this host has given up its replica, perhaps on an earlier disk. Only on the loop of the group. */

@@ -51,7 +51,7 @@ final class LedGroups {
 
     /** Returns the places of this host by group, from an id on. */
     static CompletableFuture<Map<Integer, Place>> ask(final PeerCalls calls, final int hostId, final int firstId) {
-        return calls.call(hostId, HostCall.of(HostCall.Operation.LED_GROUPS, firstId, 0, List.of()))
+        return calls.call(hostId, new HostCall.ListLed(firstId))
                 .thenApply(ByteBuffer::wrap)
                 .thenCompose(in -> {
                     final int nextId = in.getInt();

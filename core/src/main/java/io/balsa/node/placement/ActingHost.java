@@ -185,16 +185,17 @@ final class ActingHost {
 
     private CompletableFuture<HostStatus> list(
             final int hostId, final int firstId, final List<ReplicaReport> replicas) {
-        return calls.call(hostId, HostCall.list(firstId, HostCall.MAX_COUNT)).thenCompose(body -> {
-            final HostStatus page = HostPage.decode("", body);
-            replicas.addAll(page.replicas());
-            final int lastId = page.replicas().isEmpty()
-                    ? Integer.MAX_VALUE
-                    : replicas.get(replicas.size() - 1).groupId();
-            return lastId == Integer.MAX_VALUE
-                    ? CompletableFuture.completedFuture(page.with("", replicas))
-                    : list(hostId, lastId + 1, replicas);
-        });
+        return calls.call(hostId, new HostCall.ListReplicas(firstId, HostCall.MAX_COUNT))
+                .thenCompose(body -> {
+                    final HostStatus page = HostPage.decode("", body);
+                    replicas.addAll(page.replicas());
+                    final int lastId = page.replicas().isEmpty()
+                            ? Integer.MAX_VALUE
+                            : replicas.get(replicas.size() - 1).groupId();
+                    return lastId == Integer.MAX_VALUE
+                            ? CompletableFuture.completedFuture(page.with("", replicas))
+                            : list(hostId, lastId + 1, replicas);
+                });
     }
 
     private void onDecided(final @Nullable Decision decision, final @Nullable Throwable error) {

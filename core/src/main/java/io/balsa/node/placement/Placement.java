@@ -165,23 +165,24 @@ public final class Placement {
 
     /** Answers the call of a host that acts, or wants to. A restless host would begin again and again, and finish nothing. */
     public CompletableFuture<Answer> answer(final int callerId, final HostCall call) {
-        final boolean isClaim = call.operation() == HostCall.Operation.MARK && !watch.isRestless(callerId);
-        if (isClaim && (actingId == 0 || callerId <= actingId || claimLeftMs < 0)) {
+        if (call instanceof HostCall.Mark claim
+                && !watch.isRestless(callerId)
+                && (actingId == 0 || callerId <= actingId || claimLeftMs < 0)) {
             actingId = callerId;
-            claimLeftMs = call.index();
+            claimLeftMs = claim.actingMs();
         }
         if (callerId != actingId) {
             throw new IllegalStateException("another host acts: host=" + actingId);
         }
-        return switch (call.operation()) {
-            case MARK -> {
+        return switch (call) {
+            case HostCall.Mark mark -> {
                 // A full disk must not stop placement, so the caller does not wait for the file.
-                final CompletableFuture<Answer> unused = mark(call);
+                final CompletableFuture<Answer> unused = mark(mark.marks());
                 yield CompletableFuture.completedFuture(
                         new Answer(ResponseStatus.OK, marks.get().encode()));
             }
-            case LIST -> host.obey(call, PeerCalls.MAX_ANSWER_BYTES);
-            case JOIN, DISCARD, LEAD, REPLACE -> {
+            case HostCall.ListReplicas _ -> host.obey(call, PeerCalls.MAX_ANSWER_BYTES);
+            case HostCall.Join _, HostCall.Discard _, HostCall.Lead _, HostCall.Replace _ -> {
                 if (marks.get().isSet(PlacementMarks.PAUSE)) {
                     throw new IllegalStateException("placement is paused");
                 }
@@ -191,11 +192,13 @@ public final class Placement {
         };
     }
 
-    /** Merges the marks of a call, and returns all marks when they are durable. */
-    public CompletableFuture<Answer> mark(final HostCall call) {
-        final CompletableFuture<Void> written = marks.merge(PlacementMarks.of(call.origins()), watch::knows);
+    /** Merges marks, and returns all marks when they are durable. */
+    public CompletableFuture<Answer> mark(final PlacementMarks news) {
+        final CompletableFuture<Void> written = marks.merge(news, watch::knows);
         final Answer merged = new Answer(ResponseStatus.OK, marks.get().encode());
-        return call.count() == 0 ? CompletableFuture.completedFuture(merged) : written.thenApply(none -> merged);
+        return news.counters().isEmpty()
+                ? CompletableFuture.completedFuture(merged)
+                : written.thenApply(none -> merged);
     }
 
     public boolean isDrained(final int hostId) {

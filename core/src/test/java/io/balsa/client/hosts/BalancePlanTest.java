@@ -316,19 +316,18 @@ class BalancePlanTest {
                 replicas.add(host);
             } else if (call.operation() == HostCall.Operation.DISCARD) {
                 return !voters.contains(host) && replicas.remove(host);
+            } else if (host == leaderId && call instanceof HostCall.Lead lead && voters.contains(lead.toId())) {
+                leaderId = lead.toId();
             } else if (host == leaderId
-                    && call.operation() == HostCall.Operation.LEAD
-                    && voters.contains(call.toId())) {
-                leaderId = call.toId();
-            } else if (host == leaderId
-                    && call.memberIds().equals(List.copyOf(voters))
-                    && replicas.contains(call.toId())) {
-                assertThat(call.fromId() != leaderId || size == 1)
+                    && call instanceof HostCall.Replace replace
+                    && replace.voterIds().equals(List.copyOf(voters))
+                    && replicas.contains(replace.toId())) {
+                assertThat(replace.fromId() != leaderId || size == 1)
                         .as("the leader hands over before it leaves")
                         .isTrue();
-                voters.remove(call.fromId());
-                voters.add(call.toId());
-                leaderId = size == 1 ? call.toId() : leaderId;
+                voters.remove(replace.fromId());
+                voters.add(replace.toId());
+                leaderId = size == 1 ? replace.toId() : leaderId;
                 moves++;
             } else {
                 return false;

@@ -17,7 +17,8 @@ class InventoryFileTest {
         final ByteArrayOutputStream rows = new ByteArrayOutputStream();
         rows.writeBytes(Inventory.EMPTY.withEnded(IntStream.of(5)).encode());
         rows.writeBytes(Inventory.EMPTY.withEnded(IntStream.range(3, 9)).encode());
-        rows.writeBytes(Inventory.EMPTY.with(1, IntStream.of(4, 9), true).encode());
+        rows.writeBytes(
+                Inventory.EMPTY.withReplicas(1, IntStream.of(4, 9), true).encode());
         try (InventoryFile file = new InventoryFile(new FileDisk(), directory, Runnable::run)) {
             file.set(Inventory.decode(rows.toByteArray()));
         }

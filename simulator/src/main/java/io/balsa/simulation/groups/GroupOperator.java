@@ -80,11 +80,13 @@ final class GroupOperator {
                 && (group.parent() != null || loss.areGroupsFounded())) {
             group.onJoined();
             final CompletableFuture<Boolean> unused = group.on(hostId)
-                    .call(HostCall.of(
-                            HostCall.Operation.JOIN,
+                    .call(new HostCall.Join(
                             group.id(),
                             1,
-                            IntStream.of(group.firstMembers()).boxed().toList()));
+                            IntStream.of(group.firstMembers()).boxed().toList(),
+                            0,
+                            0,
+                            0));
         }
     }
 
@@ -103,8 +105,7 @@ final class GroupOperator {
                 && running.size() >= Math.min(REPLICAS, cluster.machines().size())) {
             group.onRemoved();
             moves.remove(group.id());
-            final HostCall call = HostCall.of(HostCall.Operation.REMOVE, group.id(), 1, List.of())
-                    .with(List.of(group.origin()));
+            final HostCall call = new HostCall.End(group.id(), List.of(group.origin()));
             running.forEach(machine -> removals.put(group.on(machine.nodeId()), call));
             cluster.effects().on(Effect.GROUP_REMOVED);
         }
@@ -189,7 +190,7 @@ final class GroupOperator {
         } else if (move.from().isVacant()) {
             moves.put(group.id(), new Move(null, move.to()));
         } else {
-            discard(group, leader, move.from());
+            discard(group, move.from());
         }
     }
 
@@ -209,12 +210,11 @@ final class GroupOperator {
                 .filter(replica -> replica.exists()
                         && !leader.raft().membership().contains(replica.hostId())
                         && random.happens(DISCARDS_PER_LOOK))
-                .forEach(replica -> discard(group, leader, replica));
+                .forEach(replica -> discard(group, replica));
     }
 
-    private static void discard(final SimGroup group, final SimReplica leader, final SimReplica replica) {
-        final CompletableFuture<Boolean> unused = replica.call(new HostCall(
-                HostCall.Operation.DISCARD, group.id(), 1, 0, 0, leader.view().appliedIndex(), List.of()));
+    private static void discard(final SimGroup group, final SimReplica replica) {
+        final CompletableFuture<Boolean> unused = replica.call(new HostCall.Discard(group.id(), List.of()));
     }
 
     /** Only a join brings back a removed replica. The group invites a member that has lost its disk. */

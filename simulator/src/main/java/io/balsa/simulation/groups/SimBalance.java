@@ -36,7 +36,7 @@ final class SimBalance {
 
     /** @param leaving the hosts to drain */
     void start(final Set<Integer> leaving) {
-        final HostCall list = HostCall.list(0, HostCall.MAX_COUNT);
+        final HostCall list = new HostCall.ListReplicas(0, HostCall.MAX_COUNT);
         final List<HostStatus> hosts = cluster.machines().stream()
                 .flatMap(machine -> Stream.ofNullable(machine.host()))
                 .map(host -> HostPage.decode("", host.ask(list).join().body()))

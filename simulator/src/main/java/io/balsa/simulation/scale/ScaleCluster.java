@@ -363,7 +363,8 @@ final class ScaleCluster {
 
     private static HostStatus list(final ScaleHost host, final int count) {
         return HostPage.decode(
-                "", host.agents().ask(HostCall.list(0, count)).join().body());
+                "",
+                host.agents().ask(new HostCall.ListReplicas(0, count)).join().body());
     }
 
     /** Returns where the voters and leaders are. A real survey blocks, and so cannot run in simulated time. */

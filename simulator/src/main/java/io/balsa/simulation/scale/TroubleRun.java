@@ -247,12 +247,11 @@ public final class TroubleRun {
         }
     }
 
-    /** The call claims what an older planner did: that no leader was seen, and that the replica is no voter. */
+    /** The call names no voter, so the host must find them itself. */
     private void askForDeletion(final int hostId, final int groupId) {
         if (cluster.runningIds().contains(hostId)) {
-            final CompletableFuture<?> unused = cluster.host(hostId)
-                    .agents()
-                    .ask(new HostCall(HostCall.Operation.DISCARD, groupId, 1, 0, 0, Long.MAX_VALUE, List.of()));
+            final CompletableFuture<?> unused =
+                    cluster.host(hostId).agents().ask(new HostCall.Discard(groupId, List.of()));
         }
     }
 
