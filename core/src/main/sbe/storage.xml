@@ -182,6 +182,8 @@
         <field name="commitIndex" id="20" type="int64" description="The commit mark, 0 for none; older releases end the block before it"/>
         <field name="commitTerm" id="21" type="int64" description="Term of the entry at commitIndex"/>
         <field name="startsLength" id="22" type="int32" description="Length in bytes of the list (TermStarts) that follows the peers"/>
+        <field name="eraseBefore" id="23" type="int64"
+               description="Files before this position of the log may hold records of removed groups; older releases end the block before it"/>
         <group name="firstMembers" id="14" dimensionType="groupSizeEncoding" description="First members of the group">
             <field name="memberId" id="15" type="int32" description="Node id, from 1, in ascending order"/>
         </group>

@@ -39,6 +39,7 @@ final class RetiredSegments {
     private final Queue<LogSegment> reusable = new ConcurrentLinkedQueue<>();
     private volatile @Nullable LogSegment first;
     private volatile boolean isReused = true;
+    private volatile long leastReusedSequence;
 
     /** The most files that a compaction has left in the log. */
     private long usualFiles;
@@ -65,6 +66,16 @@ final class RetiredSegments {
         isReused = reuse;
     }
 
+    /** Lets all files before a segment be deleted instead of reused. Any thread. */
+    void reuseFrom(final long sequence) {
+        leastReusedSequence = sequence;
+    }
+
+    /** Returns whether the file of a segment may be reused. */
+    boolean mayReuse(final LogSegment segment) {
+        return segment.sequence() >= leastReusedSequence;
+    }
+
     /** Returns whether the files are kept for reuse. The result is false while a snapshot needs their space. */
     boolean isReused() {
         return isReused;
@@ -77,6 +88,12 @@ final class RetiredSegments {
 
     /** Does a small step of the pending work. Returns false if there was no work. */
     boolean step() throws IOException {
+        final LogSegment kept = reusable.peek();
+        // Later reads cannot pin a discarded segment, and a running one keeps its mapping.
+        if (kept != null && !mayReuse(kept) && reusable.remove(kept)) {
+            disk.delete(kept.path());
+            return true;
+        }
         final LogSegment oldest = waiting.peek();
         final LogSegment begin = first;
         if (oldest == null || begin == null) {
@@ -103,7 +120,8 @@ final class RetiredSegments {
     private boolean isWanted(final LogSegment segment) {
         final long files = manifest.lastSegment() - manifest.firstSegment() + 1;
         usualFiles = Math.max(files, Math.min(usualFiles, MOST_REMEMBERED_FILES));
-        return segment.lastIndex() <= manifest.baseIndex()
+        return mayReuse(segment)
+                && segment.lastIndex() <= manifest.baseIndex()
                 && files + reusable.size() < 2 * usualFiles
                 && (long) reusable.size() * segment.capacity()
                         <= disk.freeBytes(directoryOf(segment)).getAsLong() / FREE_PART;

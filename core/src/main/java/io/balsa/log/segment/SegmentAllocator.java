@@ -68,6 +68,10 @@ final class SegmentAllocator {
 
     private long nextSequence;
     private volatile @Nullable LogSegment spare;
+    /** The last spare that was made as a new file. A reused file keeps old bytes. */
+    private volatile @Nullable LogSegment zeroed;
+
+    private volatile boolean wantsZeroed;
     /**
      * The segment that the log most recently took from this allocator, or null after {@code cut} has truncated the log. See
      * {@link #isNextAllowed}.
@@ -141,21 +145,40 @@ final class SegmentAllocator {
             return true;
         }
         lengthenFor(wantedBytes);
-        if (isSpareReady() || !isNextAllowed() || (refusal != null && --stepsUntilRetry > 0)) {
+        final boolean replacesSpare = lacksZeroed();
+        if ((isSpareReady() && !replacesSpare) || !isNextAllowed() || (refusal != null && --stepsUntilRetry > 0)) {
             return false;
+        }
+        if (replacesSpare && reused != null) {
+            discardUnfinished();
         }
         // After a failure, prepare the whole spare, not only a part of it: the appender may already need it.
         final long missingBytes = missingBytes(refusal != null ? segmentBytes : usedBytes);
-        if (missingBytes <= 0) {
+        if (missingBytes <= 0 && !replacesSpare) {
             return false;
         }
-        lay((int) Math.min(BitUtil.align(missingBytes, LEAST_STEP_BYTES), MOST_STEP_BYTES));
+        lay((int) Math.min(BitUtil.align(Math.max(1, missingBytes), LEAST_STEP_BYTES), MOST_STEP_BYTES));
         return true;
     }
 
     /** Returns whether {@link #step} has work to do. False after a failure: {@code step} then retries only from time to time. */
     boolean isStepDue(final long usedBytes) {
-        return !isSpareReady() && refusal == null && missingBytes(usedBytes) > 0 && isNextAllowed();
+        final boolean isDue = (!isSpareReady() && missingBytes(usedBytes) > 0) || lacksZeroed();
+        return isDue && refusal == null && isNextAllowed();
+    }
+
+    /** Lets {@link #step} make the next spare as a new file, or replace the spare with one. Does not wait. */
+    void wantZeroed() {
+        wantsZeroed = true;
+    }
+
+    /** Returns whether the spare is complete, and has never held entries. */
+    boolean isSpareZeroed() {
+        return isSpareReady() && Objects.equals(spare, zeroed);
+    }
+
+    private boolean lacksZeroed() {
+        return wantsZeroed && !isSpareZeroed();
     }
 
     /** Returns whether there is a spare of the current segment size. */
@@ -225,7 +248,9 @@ final class SegmentAllocator {
     }
 
     private void refused(final IOException reason) {
-        refusal = reason;
+        // The log has not needed a zeroed file, so it must not count as full. Its own attempt may still fail.
+        refusal = wantsZeroed ? refusal : reason;
+        wantsZeroed = false;
         stepsUntilRetry = STEPS_BEFORE_RETRY;
         discardUnfinished();
     }
@@ -241,6 +266,7 @@ final class SegmentAllocator {
         }
         final LogSegment next = Objects.requireNonNull(spare);
         taken = next;
+        wantsZeroed &= !next.equals(zeroed);
         spare = null;
         nextSequence++;
         return next;
@@ -381,7 +407,7 @@ final class SegmentAllocator {
 
     private DiskFile begin() throws IOException {
         reused = null;
-        DiskFile file = openRetired();
+        DiskFile file = wantsZeroed ? null : openRetired();
         if (file == null) {
             roomToOverwrite.requireBeside(segmentBytes);
             final Path path = directory.resolve(SegmentLayout.fileName(nextSequence) + SegmentLayout.UNFINISHED_SUFFIX);
@@ -401,7 +427,7 @@ final class SegmentAllocator {
         LogSegment segment = retired.take();
         while (segment != null) {
             final DiskFile file = openOrGiveBack(segment);
-            if (file.size() == segmentBytes) {
+            if (file.size() == segmentBytes && retired.mayReuse(segment)) {
                 reused = segment;
                 return file;
             }
@@ -449,6 +475,7 @@ final class SegmentAllocator {
         file.close();
         releaseSpare();
         tables.lendTo(made);
+        zeroed = reused == null ? made : null;
         useAsSpare(made);
     }
 

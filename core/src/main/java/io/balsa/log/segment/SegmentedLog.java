@@ -281,6 +281,35 @@ public final class SegmentedLog implements DurableLog {
         }
     }
 
+    /** Lets {@link #prepare} make the file that {@link #tryLeaveFiles} needs. If that fails, the log forgets this call. Any thread. */
+    public void wantZeroedSpare() {
+        allocator.wantZeroed();
+    }
+
+    /**
+     * Ends the active segment, and continues in a new file. No file up to now is reused. So a compaction up to here leaves no byte of the
+     * earlier entries in any file. Appender only; does not wait for the disk.
+     *
+     * @return false if the new file is not ready
+     */
+    public boolean tryLeaveFiles() {
+        if (!tryLockSpare(0)) {
+            return false;
+        }
+        try {
+            if (!allocator.isSpareZeroed()) {
+                return false;
+            }
+            roll(lastIndex + 1, 0);
+            retired.reuseFrom(segments.last().sequence());
+            return true;
+        } catch (final IOException e) {
+            throw condition.fail("append", e);
+        } finally {
+            spareLock.unlock();
+        }
+    }
+
     private boolean tryLockSpare(final int frameBytes) {
         if (!tail.segment().hasHeader() || spareLock.isLocked() || !spareLock.tryLock()) {
             return false;

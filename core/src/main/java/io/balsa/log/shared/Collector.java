@@ -23,8 +23,7 @@ import java.util.function.LongSupplier;
  *   <li>When the copies are durable, the segments leave the log.
  * </ol>
  *
- * <p>When removed groups have left much in the log, a <em>purge</em> returns that space to the file system. It is a round that frees all
- * segments but the last, and asks no group.
+ * <p>A <em>purge</em> is a round that asks no group. Its horizon is the boundary of an {@link Erasure}.
  *
  * <p>Threading: the duty cycle.
  */
@@ -56,10 +55,7 @@ final class Collector {
     private static final long ASK_NS = TimeUnit.MILLISECONDS.toNanos(10);
     private static final long WAIT_NS = TimeUnit.SECONDS.toNanos(60);
     private static final long FULL_WAIT_NS = TimeUnit.SECONDS.toNanos(2);
-    /** A purge waits this long, so that it covers a series of removals. */
-    private static final long PURGE_DELAY_NS = TimeUnit.SECONDS.toNanos(10);
-    /** A purge copies at most this many bytes for each byte of the removed groups. */
-    private static final int PURGE_COST = 8;
+    private static final long PURGE_RETRY_NS = TimeUnit.SECONDS.toNanos(10);
 
     private final LogParts parts;
     private final QueuedLog log;
@@ -67,6 +63,7 @@ final class Collector {
     private final SegmentedLog files;
     private final List<StoredGroup> groups;
     private final Tombstones tombstones;
+    private final Erasure erasure;
     private final SharedLogConfig config;
     private final LongSupplier freeBytes;
     private final Queue<StoredGroup> asked = new ArrayDeque<>();
@@ -95,13 +92,11 @@ final class Collector {
     private long copiedBytes;
     private long liveBytesAfterRound;
 
-    /** What the groups that were removed since the last purge have written. */
-    private long removedBytes;
-
-    private boolean wantsPurge;
     private boolean isPurge;
-    private boolean reusesFiles = true;
-    private long purgeWantedNs;
+    /** The horizon of the last attempt to purge, and its time. */
+    private long triedHorizon;
+
+    private long triedNs;
 
     /** @param groups all groups, and some removed ones; the list never shrinks */
     Collector(
@@ -109,12 +104,14 @@ final class Collector {
             final SegmentedLog files,
             final List<StoredGroup> groups,
             final Tombstones tombstones,
+            final Erasure erasure,
             final SharedLogConfig config,
             final LongSupplier freeBytes) {
         this.parts = parts;
         this.files = files;
         this.groups = groups;
         this.tombstones = tombstones;
+        this.erasure = erasure;
         this.config = config;
         this.freeBytes = freeBytes;
         log = parts.log();
@@ -132,19 +129,16 @@ final class Collector {
         return endedRounds.get();
     }
 
-    /** Counts the entries that a removed group has written. */
-    void onRemoved(final long bytes) {
-        removedBytes += bytes;
-    }
-
     void tick(final long nowNs) {
         final boolean isFull = !writer.whyNoRoom().isEmpty();
-        planPurge(nowNs);
-        if (wantsPurge
-                && nowNs - purgeWantedNs >= PURGE_DELAY_NS
+        final long boundary = erasure.tick(nowNs, liveBytes());
+        if (boundary != 0
+                && (boundary != triedHorizon || nowNs - triedNs >= PURGE_RETRY_NS)
                 && !isFull
                 && (phase == Phase.IDLE || phase == Phase.ASK || phase == Phase.WAIT)) {
-            beginPurge(nowNs);
+            triedHorizon = boundary;
+            triedNs = nowNs;
+            beginPurge(boundary);
         } else if (phase == Phase.IDLE) {
             measure();
             noteLateCompactions();
@@ -173,36 +167,33 @@ final class Collector {
         }
     }
 
-    private void planPurge(final long nowNs) {
-        if (!wantsPurge && removedBytes >= leastPurgedBytes()) {
-            wantsPurge = true;
-            purgeWantedNs = nowNs;
-            reusesFiles = false;
-        }
-        reusesFiles |= !wantsPurge && !(isPurge && phase != Phase.IDLE) && nowNs - purgeWantedNs > WAIT_NS;
-        files.reuseFiles(reusesFiles);
-    }
-
-    private long leastPurgedBytes() {
-        return Math.max(config.log().segmentBytes(), liveBytes() / PURGE_COST);
-    }
-
-    private void beginPurge(final long nowNs) {
-        purgeWantedNs = nowNs;
-        // The copies must not fill the disk. Usual rounds then make room first, because the budget follows the free
-        // space.
-        if (liveBytes() > freeBytes.getAsLong() / 2) {
-            return;
-        }
-        wantsPurge = false;
-        removedBytes = 0;
-        measure();
-        if (fileBytes - liveBytes() > leastPurgedBytes()) {
-            horizon = log.firstIndexWithin(0, log.lastIndex());
+    /** The copies must not fill the disk. Usual rounds then make room first, because the budget follows the free space. */
+    private void beginPurge(final long boundary) {
+        if (liveBytes() <= freeBytes.getAsLong() / 2) {
+            horizon = boundary;
             wasFull = false;
             isPurge = true;
             copiedBytes = 0;
             enter(Phase.COPY);
+        }
+    }
+
+    /**
+     * Does a whole erasure without waiting, before the host runs. If the disk lacks room, the work stays due.
+     *
+     * @param awaitDisk does the work of the other threads
+     */
+    void eraseNow(final Runnable awaitDisk) {
+        erasure.askForFile();
+        awaitDisk.run();
+        final long boundary = erasure.trySetBoundary();
+        if (boundary != 0) {
+            beginPurge(boundary);
+        }
+        awaitDisk.run();
+        while (phase == Phase.COPY) {
+            copy(config.log().bufferBytes());
+            awaitDisk.run();
         }
     }
 
@@ -276,7 +267,7 @@ final class Collector {
         if (!isPending()) {
             return 0;
         }
-        copy();
+        copy(STEP_BYTES);
         return 1;
     }
 
@@ -332,11 +323,11 @@ final class Collector {
         return EntryAddresses.positionOf(group.addresses.get(index), log.lastIndex()) < horizon;
     }
 
-    private void copy() {
+    private void copy(final int stepBytes) {
         final long beforeBytes = writer.writtenBytes();
         // Keep pace with the new entries.
         leftBytes =
-                Math.min(STEP_BYTES + beforeBytes - writtenBytes, config.log().bufferBytes());
+                Math.min(stepBytes + beforeBytes - writtenBytes, config.log().bufferBytes());
         while (nextGroup < groups.size() && tryCopy(groups.get(nextGroup))) {
             nextGroup++;
             nextIndex = 0;

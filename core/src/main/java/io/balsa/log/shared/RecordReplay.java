@@ -34,7 +34,8 @@ final class RecordReplay implements EntryConsumer {
     private final Records records = new Records();
     private final PagePool pool;
     private final @Nullable Tombstones tombstones;
-    private long removedBytes;
+    private boolean hasRemovedEntries;
+    private long eraseBefore;
 
     /** @param tombstones takes the removed groups at once, which saves memory; null to keep them among the others */
     RecordReplay(final PagePool pool, final @Nullable Tombstones tombstones) {
@@ -42,9 +43,9 @@ final class RecordReplay implements EntryConsumer {
         this.tombstones = tombstones;
     }
 
-    /** Returns the length of the entries of the groups that went to the tombstones. */
-    long removedBytes() {
-        return removedBytes;
+    /** Returns the position before which the files may hold records of removed groups. An older release has not stored it. */
+    long eraseBefore() {
+        return hasRemovedEntries ? Erasure.EVERYTHING : eraseBefore;
     }
 
     @Override
@@ -65,11 +66,12 @@ final class RecordReplay implements EntryConsumer {
         if (type == Records.STATE) {
             final int snapshotBytes = found.group.snapshotBytes();
             records.decode(buffer, payload, found.group);
+            eraseBefore = records.eraseBefore();
             onState(found, position);
             if (tombstones != null && found.group.isRemoved) {
                 tombstones.put(found.group);
                 groups.remove(groupId);
-                removedBytes += found.group.totalBytes + snapshotBytes;
+                hasRemovedEntries |= found.group.totalBytes + snapshotBytes > 0;
             } else if (tombstones != null) {
                 tombstones.supersede(groupId);
             }

@@ -51,6 +51,7 @@ final class RecordWriter {
     private long writtenBytes;
     private long entryBytes;
     private long snapshotBytes;
+    private long eraseBefore;
 
     RecordWriter(final QueuedLog log, final SyncQueue syncs, final ForcedRecords forced, final int segmentBytes) {
         this.log = log;
@@ -209,7 +210,7 @@ final class RecordWriter {
 
     void writeState(final StoredGroup group) {
         endRun();
-        write(Records.STATE, state, records.encode(group, state));
+        write(Records.STATE, state, records.encode(group, eraseBefore, state));
         group.statePosition = log.lastIndex();
     }
 
@@ -234,6 +235,16 @@ final class RecordWriter {
                 group.snapshot = written.synced();
             }
         });
+    }
+
+    /** Returns the position before which the files may hold records of removed groups. */
+    long eraseBefore() {
+        return eraseBefore;
+    }
+
+    /** Sets that position. Each later state record carries it. */
+    void eraseBefore(final long position) {
+        eraseBefore = position;
     }
 
     int mostSnapshotBytes() {

@@ -87,8 +87,12 @@ final class Records {
         }
     }
 
-    /** Writes the payload of a state record, and returns its length. A short buffer gets new memory. */
-    int encode(final StoredGroup group, final MutableDirectBuffer payload) {
+    /**
+     * Writes the payload of a state record, and returns its length. A short buffer gets new memory.
+     *
+     * @param eraseBefore the boundary of the log's {@link Erasure}
+     */
+    int encode(final StoredGroup group, final long eraseBefore, final MutableDirectBuffer payload) {
         final byte[] starts = group.isRemoved ? CommitMark.NONE.termStarts() : group.termStarts;
         final int mostBytes =
                 STATE_BYTES + starts.length + (group.firstMembers.length + group.peers.length) * Long.BYTES;
@@ -114,7 +118,8 @@ final class Records {
                 .snapshotIndex(group.snapshotIndex())
                 .commitIndex(group.isRemoved ? 0 : group.commitIndex)
                 .commitTerm(group.isRemoved ? 0 : group.commitTerm)
-                .startsLength(starts.length);
+                .startsLength(starts.length)
+                .eraseBefore(eraseBefore);
         final GroupStateEncoder.FirstMembersEncoder members = encoder.firstMembersCount(group.firstMembers.length);
         for (final int memberId : group.firstMembers) {
             members.next().memberId(memberId);
@@ -159,5 +164,10 @@ final class Records {
         group.commitTerm = hasCommit ? decoder.commitTerm() : 0;
         group.termStarts = new byte[hasCommit ? decoder.startsLength() : 0];
         buffer.getBytes(decoder.limit(), group.termStarts);
+    }
+
+    /** Returns the boundary of the log's {@link Erasure} in the state that {@link #decode} has just read. */
+    long eraseBefore() {
+        return headerDecoder.blockLength() > GroupStateDecoder.eraseBeforeEncodingOffset() ? decoder.eraseBefore() : 0;
     }
 }

@@ -26,6 +26,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntConsumer;
+import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 import org.agrona.CloseHelper;
 import org.agrona.LangUtil;
@@ -61,6 +62,7 @@ public final class SharedLog implements LoopStorage {
     private final LogParts parts;
     private final RecordWriter writer;
     private final SyncQueue syncs;
+    private final Erasure erasure;
     private final Collector collector;
     private final FolderCleaner cleaner;
     private long peerIndexesNs;
@@ -68,7 +70,7 @@ public final class SharedLog implements LoopStorage {
     private volatile int tombstoneCount;
 
     /**
-     * Recovers the log of a loop in a locked directory.
+     * Recovers the log of a loop in a locked directory, and erases what removed groups have left in it.
      *
      * @param onSynced runs on another thread when {@link #poll} has work to do
      * @throws StorageException if the log is damaged
@@ -102,8 +104,9 @@ public final class SharedLog implements LoopStorage {
             final EntryBytes source = new EntryBytes(log);
             parts = new LogParts(
                     directory, log, syncs, writer, source, new EntryReader(log, source), new CursorEntry(log, source));
-            collector = new Collector(
-                    parts, files, groups, tombstones, config, layout.disk().freeBytes(directory));
+            final LongSupplier freeBytes = layout.disk().freeBytes(directory);
+            erasure = new Erasure(parts, files, config.log().segmentBytes(), freeBytes);
+            collector = new Collector(parts, files, groups, tombstones, erasure, config, freeBytes);
             cleaner = new FolderCleaner(layout, onSynced);
             peerIndexesNs = clock.nanoTime();
             for (final StoredGroup group : replay.finish().values()) {
@@ -117,13 +120,24 @@ public final class SharedLog implements LoopStorage {
                 add(group);
             }
             count();
-            collector.onRemoved(replay.removedBytes());
             cleaner.delete(
                     IntStream.of(removedIds()).filter(id -> !hasState(id)).toArray());
+            if (replay.eraseBefore() > files.firstIndex()) {
+                erasure.onRemoved(0);
+                collector.eraseNow(this::awaitDisk);
+            }
         } catch (final RuntimeException | Error e) {
             CloseHelper.quietClose(files);
             throw e;
         }
+    }
+
+    /** Does the work of the other threads, before they run. */
+    private void awaitDisk() {
+        do {
+            syncNow();
+            poll((groupId, sequence) -> {});
+        } while (files.prepare());
     }
 
     private void add(final StoredGroup group) {
@@ -276,14 +290,19 @@ public final class SharedLog implements LoopStorage {
         return open(groupId);
     }
 
-    /** Replaces a group with a tombstone, then deletes its folder, then runs {@code done}. The replica must be closed. */
+    /**
+     * Replaces a group with a tombstone, then deletes its folder, then runs {@code done}. The replica must be closed. An {@link Erasure}
+     * later takes its records off the disk.
+     */
     public void remove(final int groupId, final Runnable done) {
         final StoredGroup group = get(groupId);
         if (group.lostIndex != 0) {
             group.setPeer(identity().nodeId(), Long.MAX_VALUE);
         }
         group.lostIndex = Math.max(1, Math.max(group.lostIndex, group.lastIndex));
-        collector.onRemoved(group.totalBytes + group.snapshotBytes());
+        if (group.lastIndex > 0 || group.totalBytes > 0) {
+            erasure.onRemoved(group.totalBytes + group.snapshotBytes());
+        }
         writer.keep(group, 0, 0, 0);
         group.isRemoved = true;
         writer.flush();

@@ -35,7 +35,7 @@ final class Tombstones {
             states.add(EMPTY);
             positions.addLong(0);
         }
-        states.set(rows.get(group.id), pack(records.encode(group, payload)));
+        states.set(rows.get(group.id), pack(records.encode(group, 0, payload)));
         positions.setLong(rows.get(group.id), group.statePosition);
     }
 

@@ -29,7 +29,8 @@
  * <h2>Memory and disk space</h2>
  *
  * <p>Each entry has an address of 8 bytes outside the heap. Recovery rebuilds the addresses while it verifies the segments. No checkpoint
- * exists: before the {@code Collector} frees a segment, it copies all that is still needed.
+ * exists: before the {@code Collector} frees a segment, it copies all that is still needed. After a removal, an {@code Erasure} replaces
+ * all files of the log.
  *
  * <p>On a full disk, the log rejects entries while it still has room for votes and for some copies. If votes use up that room too, further
  * records wait in memory, and no sync completes until the disk has room.
