@@ -1,7 +1,9 @@
 package io.balsa.backup;
 
 import io.balsa.client.ClientConfig;
+import io.balsa.client.ClientException;
 import io.balsa.client.HostCalls;
+import io.balsa.client.HostSurvey;
 import io.balsa.disk.Disk;
 import io.balsa.disk.FileDisk;
 import io.balsa.node.restore.Numbering;
@@ -15,6 +17,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -22,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * Backs up the groups of running {@code RaftHost}s, and brings single groups back.
  *
  * <p>A host lets only the users in its setting {@code admin.users} restore or recover a group. Other callers get a
- * {@link io.balsa.client.RequestRejectedException}. Other failures are {@link io.balsa.client.ClientException}s, or
+ * {@link io.balsa.client.RequestRejectedException}. Other failures are {@link ClientException}s, or
  * {@link io.balsa.disk.StorageException}s for local files. After an interruption, repeat the call.
  *
  * <p>Threading: immutable; the calls block. Each call opens and closes its own connections.
@@ -91,8 +94,28 @@ public final class GroupBackups {
     }
 
     /**
+     * Saves one group, with all writes that were acknowledged before the call. {@link #restore} and {@link #replace} take the file.
+     *
+     * @param file must not exist yet
+     */
+    public void createOfGroup(final int groupId, final Path file) {
+        try (HostCalls calls = new HostCalls(config)) {
+            final HostSurvey survey = calls.survey(groupId, groupId, Set.of());
+            final String addresses = survey.groups().getOrDefault(groupId, List.of()).stream()
+                    .map(replica -> HostCalls.addressOf(survey, replica.hostId()))
+                    .collect(Collectors.joining(","));
+            if (addresses.isEmpty()) {
+                throw new ClientException("no host that answers has the group: groupId=" + groupId + ", silent="
+                        + survey.silentHosts() + "; check the id, or start its hosts");
+            }
+            new ClusterBackup(disk, address -> calls.probe(address, null), progress, groupId, calls.timeout())
+                    .create(addresses, file.toAbsolutePath(), head -> head, SNAPSHOT_TIMEOUT);
+        }
+    }
+
+    /**
      * Creates a group from a backup, under any id that no group has now. That may be the id of a removed group. Returns when the group has a
-     * leader. If the group already comes from this backup, the call only completes the earlier one, and keeps all later writes. Fails if a
+     * leader. A repeated call completes an interrupted one, and fails if the group has taken a command since. Also fails if a
      * group with this id may run on hosts that do not answer, or if a group still exists that has split off from it since the backup.
      * The key-value store gives out no revision, version or lease id again.
      *
@@ -104,8 +127,8 @@ public final class GroupBackups {
     }
 
     /**
-     * Like {@link #restore}, but deletes the group that has the id now, with <b>all its writes since the backup</b>. That group needs no
-     * majority. The new group keeps its learners and its zone rule; a warning says if it cannot. A replica on a silent host stops when it
+     * Like {@link #restore}, but deletes the group that has the id now, with <b>all its writes since the backup</b>. Each call does so
+     * again. That group needs no majority. The new group keeps its learners and its zone rule; a warning says if it cannot. A replica on a silent host stops when it
      * reaches a host that has answered, and keeps its data until it is removed. Refuses to delete a group
      * for the file {@code group-ID.snapshot} of another group.
      *

@@ -72,6 +72,11 @@ final class RestoreCalls implements AutoCloseable {
         claimedIds.forEach(hostId -> send(hostId, call(Step.CHECK)));
     }
 
+    /** Returns whether a host proves that its restored replica has got no command. A host of an older release proves nothing. */
+    boolean lacksCommands(final int hostId) {
+        return send(hostId, call(Step.CHECK, 0, RestoreCall.FOR_COMMANDS, List.of())).length > 0;
+    }
+
     HostSurvey survey() {
         return calls.survey(groupId, groupId, Set.of());
     }

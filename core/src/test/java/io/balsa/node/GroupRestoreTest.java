@@ -63,8 +63,49 @@ class GroupRestoreTest extends SplittingHosts {
         Spin.join(send(0, Kind.ADD, 2));
         backups().replace(file, 0);
 
-        assertThat(coins(0)).isEqualTo(102);
-        assertThat(notes).singleElement().asString().contains("already comes from this backup");
+        assertThat(coins(0)).isEqualTo(100);
+        assertThat(notes).isEmpty();
+    }
+
+    @Test
+    void shouldRepeatARestoreOnlyWhileTheGroupHasTakenNoCommand() {
+        start(3, false);
+        final Path file = directory.resolve("one");
+        assertThatThrownBy(() -> backups().createOfGroup(8, file)).hasMessageContaining("check the id");
+        backups().createOfGroup(0, file);
+        backups().restore(file, 7, 1, 2, 3);
+        assertThat(coins(7)).isEqualTo(100);
+
+        backups().restore(file, 7, 1, 2, 3);
+        hosts.stop(3);
+        assertThatThrownBy(() -> backups().restore(file, 7, 1, 2, 3)).hasMessageContaining("silent voters");
+        Spin.join(send(7, Kind.ADD, 1));
+        hosts.start(3);
+        Spin.until(() -> admin().survey().hosts().size() == 3);
+
+        assertThatThrownBy(() -> backups().restore(file, 7, 1, 2, 3)).hasMessageContaining("has been in use");
+        assertThat(coins(7)).isEqualTo(101);
+        backups().replace(file, 7);
+        assertThat(coins(7)).isEqualTo(100);
+    }
+
+    @Thorough
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3})
+    void shouldCompleteARestoreUnderANewIdThatHasEndedAtAnyHost(final int failingId) {
+        start(3, false);
+        final Path file = save();
+        beforeMachine = (hostId, groupId) -> assertThat(hostId).isNotEqualTo(failingId);
+        assertThatThrownBy(() -> backups().restore(file, 7, 1, 2, 3)).isInstanceOf(ClientException.class);
+        beforeMachine = (hostId, groupId) -> {};
+        hosts.kill(failingId);
+        hosts.start(failingId);
+        Spin.until(() -> admin().survey().hosts().size() == 3);
+
+        backups().restore(file, 7, 1, 2, 3);
+
+        IntStream.rangeClosed(1, 3).forEach(id -> catchUp(id, 7));
+        assertThat(coins(7)).isEqualTo(100);
     }
 
     @Thorough
@@ -205,7 +246,7 @@ class GroupRestoreTest extends SplittingHosts {
         }
 
         assertThatThrownBy(() -> backups().replace(other, 0)).hasMessageContaining("could not be loaded");
-        assertThatThrownBy(() -> backups().replace(other, 0)).hasMessageContaining("does not run");
+        assertThatThrownBy(() -> backups().replace(other, 0)).hasMessageContaining("could not be loaded");
 
         assertThat(CountingMachine.countOf(send(0, Kind.ADD, 1))).isEqualTo(101);
         if (isRemoved) {
@@ -237,7 +278,7 @@ class GroupRestoreTest extends SplittingHosts {
         backups().replace(file, 0);
 
         IntStream.rangeClosed(1, 3).forEach(id -> catchUp(id, 0));
-        assertThat(coins(0)).isEqualTo(failingId == 3 ? 105 : 100);
+        assertThat(coins(0)).isEqualTo(100);
     }
 
     @Thorough
@@ -257,7 +298,6 @@ class GroupRestoreTest extends SplittingHosts {
 
         for (int round = 0; round < 4; round++) {
             Spin.join(send(0, Kind.ADD, 1));
-            // Other voters make it another restore.
             backups().replace(file, 0, round % 2 + 1, 3, 4);
             assertThat(coins(0)).isEqualTo(100);
         }

@@ -81,9 +81,10 @@ class RestoreEvidenceTest extends SplittingHosts {
         hosts.start(2);
 
         awaitReplaced(2, 7);
+        assertThat(coins(7)).isEqualTo(101);
         backups().replace(file, 7, 1);
         assertThat(hosts.host(2).groups()).isEmpty();
-        assertThat(coins(7)).isEqualTo(101);
+        assertThat(coins(7)).isEqualTo(100);
     }
 
     @Test

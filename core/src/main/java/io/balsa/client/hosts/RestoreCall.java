@@ -23,13 +23,16 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings("ArrayRecordComponent") // Calls are never compared.
 public record RestoreCall(
         Step step, int groupId, long token, long number, long position, List<Integer> memberIds, byte[] body) {
+    /** The position of a {@link Step#CHECK} that also looks at the log. */
+    public static final long FOR_COMMANDS = 1;
+
     private static final int FIRST_CODE = 1000;
 
     /** The position of a constant is its code. */
     public enum Step {
         /** Ends any other run for the group, and returns a {@link RestoreMark}. */
         CLAIM("completes an earlier change of the group"),
-        /** Only checks the token. */
+        /** Checks the token. With {@link #FOR_COMMANDS}, returns one byte if the log of a restored replica certainly has no command. */
         CHECK("is busy"),
         /** Stores the next piece of a backup. */
         WRITE("stores the backup"),

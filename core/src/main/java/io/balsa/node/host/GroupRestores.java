@@ -3,8 +3,11 @@ package io.balsa.node.host;
 import io.balsa.client.hosts.RestoreCall;
 import io.balsa.client.hosts.RestoreMark;
 import io.balsa.client.hosts.RestoreMembers;
+import io.balsa.codec.EntryFrame;
+import io.balsa.codec.EntryType;
 import io.balsa.consensus.membership.Membership;
 import io.balsa.disk.StorageIdentity;
+import io.balsa.log.LogRange;
 import io.balsa.log.ReplicaLog;
 import io.balsa.log.directory.ReplicaStorage;
 import io.balsa.log.shared.SharedLog;
@@ -21,6 +24,7 @@ import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +33,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: any thread.
  */
 record GroupRestores(Groups groups, GroupStarts starts, GroupFolders folders) {
+    /** The loop serves other groups, so it does not search a long log. */
+    private static final int MOST_READ_ENTRIES = 10_000;
 
     StorageIdentity identity() {
         return groups.loops().get(0).log().identity();
@@ -55,6 +61,26 @@ record GroupRestores(Groups groups, GroupStarts starts, GroupFolders folders) {
                     log.isDissolved(groupId),
                     membersOf(groups.find(groupId)),
                     newestChildIds(groups.find(groupId), pieceBytes / (2 * Integer.BYTES))));
+        });
+    }
+
+    /** Returns whether a replica still has all entries since its restore, and none is a command. */
+    CompletableFuture<Boolean> lacksCommands(final int groupId) {
+        return inTurn(groupId, () -> {
+            final SharedLog log = groups.loopOf(groupId).log();
+            return CompletableFuture.completedFuture(
+                    log.contains(groupId) && lacksCommands(log.open(groupId).log()));
+        });
+    }
+
+    private static boolean lacksCommands(final ReplicaLog log) {
+        if (log.baseIndex() % Origin.RESTORE_STEP != 0 || log.lastIndex() - log.baseIndex() > MOST_READ_ENTRIES) {
+            return false;
+        }
+        final LogRange range = new LogRange();
+        return LongStream.rangeClosed(log.firstIndex(), log.lastIndex()).noneMatch(index -> {
+            log.map(index, 1, 1, range);
+            return EntryFrame.type(range.buffer(), range.offset()) == EntryType.COMMAND;
         });
     }
 

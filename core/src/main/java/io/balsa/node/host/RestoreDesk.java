@@ -127,7 +127,11 @@ final class RestoreDesk implements AutoCloseable {
             final Caller caller, final RestoreCall call, final Run run, final int maxBytes) {
         final RestoreFiles files = run.files;
         return switch (call.step()) {
-            case CLAIM, CHECK, RELEASE -> CompletableFuture.completedFuture(NOTHING);
+            case CLAIM, RELEASE -> CompletableFuture.completedFuture(NOTHING);
+            case CHECK ->
+                call.position() == RestoreCall.FOR_COMMANDS
+                        ? groups.lacksCommands(call.groupId()).thenApply(lacks -> lacks ? new byte[1] : NOTHING)
+                        : CompletableFuture.completedFuture(NOTHING);
             case WRITE ->
                 blocking(() -> {
                     files.write(call.number(), call.position(), call.body());

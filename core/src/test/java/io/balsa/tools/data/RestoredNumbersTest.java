@@ -174,9 +174,8 @@ class RestoredNumbersTest {
 
             assertThat(run(replace + "1")).isZero();
             given = assertSkipped(hosts, 1, given);
-            // A repeated command keeps the later put.
             assertThat(run(replace + "1")).isZero();
-            assertThat(put(hosts, 1).revision).isEqualTo(given.revision + 1);
+            assertSkipped(hosts, 1, given);
             assertThat(run(replace.replace("backup", "backup/group-1.snapshot") + "2 --bump-revision 1"))
                     .isEqualTo(CommandLine.ExitCode.SOFTWARE);
             assertThat(errors.toString()).contains("backup of another group").doesNotContain("warning");
