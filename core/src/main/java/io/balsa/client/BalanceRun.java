@@ -60,8 +60,10 @@ final class BalanceRun {
         this.progress = progress;
     }
 
-    /** The parameters are those of {@link BalancePlan}. */
+    /** The parameters are those of {@link BalancePlan}. A run that does not spread drains the leaving hosts. */
     void run(final Set<Integer> leaving, final boolean spreads) {
+        final Set<Integer> drainedIds = spreads ? Set.of() : leaving;
+        drainedIds.forEach(this::begin);
         // Measured only once. A changing load would keep the run from ending.
         final GroupWeights weights = GroupWeights.measure(() -> calls.survey(0, Integer.MAX_VALUE));
         // A plan without an avoided host may have less work. So each set of them has its own measure of progress.
@@ -85,7 +87,7 @@ final class BalanceRun {
                     .toList();
             final int work = groups.stream().mapToInt(List::size).sum() + PROBLEM_STEPS * obstacles.size();
             if (work == 0 && (!spreads || failures.reasons().isEmpty())) {
-                leaving.forEach(id -> finish(id, survey));
+                drainedIds.forEach(id -> finish(id, survey));
                 progress.accept("done: " + moved());
                 return;
             }
@@ -102,7 +104,7 @@ final class BalanceRun {
             problems.addAll(obstacles);
             groupsLeft.set(groups.size() + obstacles.size());
             if (fruitlessRounds++ >= LEAST_FRUITLESS_ROUNDS && System.nanoTime() - progressNs >= patienceNs) {
-                throw stuck();
+                throw stuck(drainedIds);
             }
             tell();
             problems.clear();
@@ -134,7 +136,15 @@ final class BalanceRun {
                                                 + id + " --on " + hostId)));
     }
 
-    /** Records the drain, so that the cluster forgets the host once it is silent. */
+    /** Records a drain before its first move, so that nothing fills the host meanwhile. An unknown id may be a typing error. */
+    private void begin(final int hostId) {
+        final HostSurvey survey = calls.survey(0, Integer.MAX_VALUE);
+        if (survey.hosts().containsKey(hostId) || survey.misses(hostId)) {
+            PlacementCalls.record(calls, survey, survey.inventory().withDrain(hostId, true));
+        }
+    }
+
+    /** Gives up the replicas that are left, so that the cluster forgets the host once it is silent. */
     private void finish(final int hostId, final HostSurvey survey) {
         final HostStatus host = survey.hosts().get(hostId);
         if (host != null || survey.misses(hostId)) {
@@ -236,7 +246,7 @@ final class BalanceRun {
         return "replicas moved=" + movedReplicas + ", leaders moved=" + movedLeaders;
     }
 
-    private ClientException stuck() {
+    private ClientException stuck(final Set<Integer> drainedIds) {
         if (problems.isEmpty() && lastFailure != null) {
             problems.add(lastFailure);
         }
@@ -245,6 +255,9 @@ final class BalanceRun {
                         ? "; something undoes the moves, such as elections, the setting leader.preferred or another run"
                         : ", problems="
                                 + problems.stream().limit(NAMED_PROBLEMS).toList()
-                                + "; solve them, and run this again"));
+                                + "; solve them, and run this again")
+                + drainedIds.stream()
+                        .map(id -> ". Host " + id + " gets no new replica until: cluster hosts readmit " + id)
+                        .collect(Collectors.joining()));
     }
 }

@@ -121,6 +121,10 @@ public final class HostAdmin {
                             + known.groupId() + ", hosts=" + known.firstMembers() + "; choose another id");
                 }
             }
+            IntStream.rangeClosed(firstGroupId, lastId(firstGroupId, count))
+                    .filter(id -> !survey.groups().containsKey(id))
+                    .findFirst()
+                    .ifPresent(id -> survey.checkNotDrained(id, members));
             // All hosts at once, or the first one would lead all groups.
             forAll(present, hostId -> {
                 for (final Operation operation : List.of(Operation.CREATE, Operation.JOIN)) {
@@ -309,13 +313,16 @@ public final class HostAdmin {
      * serving, and each keeps its number of voters. Fails if work is left, but there was no progress for the request timeout.
      *
      * @param progress gets a line of text about once a second, on the calling thread
-     * @param emptyHostIds hosts that must end up without replicas, such as a drained host that still runs
+     * @param emptyHostIds hosts that this call leaves without replicas. Unlike {@linkplain #drain drained} ones, they may get others later
      */
     public void balance(final Consumer<String> progress, final int... emptyHostIds) {
         run(progress, true, emptyHostIds);
     }
 
-    /** Like {@link #balance}, but only moves the replicas of one host to other hosts. The host may be down if its groups serve without it. Placement keeps it empty. The cluster forgets it once it has stopped. */
+    /**
+     * Like {@link #balance}, but only moves the replicas of one host to other hosts. The host may be down if its groups serve without it.
+     * It gets no new replica until {@link #readmit}, even if this call fails. The cluster forgets it once it is empty and has stopped.
+     */
     public void drain(final int hostId, final Consumer<String> progress) {
         if (hostId < 1) {
             throw new IllegalArgumentException("not the id of a host: host=" + hostId + "; ids begin at 1");

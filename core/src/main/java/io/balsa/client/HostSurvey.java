@@ -124,6 +124,23 @@ public final class HostSurvey {
         return Collections.unmodifiableSortedMap(hosts);
     }
 
+    /** Returns the hosts that get no replica until they are {@linkplain HostAdmin#readmit readmitted}, in ascending order. They may have stopped. */
+    public List<Integer> drainedHosts() {
+        return inventory.hostIds().filter(inventory::isDrained).boxed().toList();
+    }
+
+    /**
+     * Fails if a group would get a new replica on a drained host.
+     *
+     * @hidden only the calls that create groups use it
+     */
+    public void checkNotDrained(final int groupId, final List<Integer> hostIds) {
+        final String refusal = inventory.whyDrained(groupId, hostIds.stream().mapToInt(id -> id));
+        if (refusal != null) {
+            throw new ClientException(refusal);
+        }
+    }
+
     /** Returns a message for each host that did not answer. The cluster remembers a host until it is drained. */
     public List<String> silentHosts() {
         return silent;

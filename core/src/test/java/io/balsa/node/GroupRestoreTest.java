@@ -292,7 +292,7 @@ class GroupRestoreTest extends SplittingHosts {
         final CompletableFuture<Void> moves = Background.run(() -> {
             for (int round = 0; !isOver.get(); round++) {
                 final int hostId = round % 4 + 1;
-                final Throwable unused = catchThrowable(() -> admin().drain(hostId, line -> {}));
+                final Throwable unused = catchThrowable(() -> admin().balance(line -> {}, hostId));
             }
         });
 
@@ -319,7 +319,7 @@ class GroupRestoreTest extends SplittingHosts {
         // The warning about the silent host comes after the survey.
         onNote = note -> {
             if (note.contains("a silent host")) {
-                admin().drain(1, line -> {});
+                admin().balance(line -> {}, 1);
             }
         };
 

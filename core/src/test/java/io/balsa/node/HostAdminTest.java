@@ -103,6 +103,7 @@ class HostAdminTest extends CountingHosts {
             assertThat(replicaCounts()).containsExactly(0, GROUPS, GROUPS, GROUPS);
 
             hosts.kill(2);
+            admin().readmit(1, System.out::println);
             admin().drain(2, System.out::println);
             assertThat(admin().survey().groups().values())
                     .allMatch(replicas -> replicas.get(0).voters().equals(List.of(1, 3, 4)));
@@ -120,7 +121,9 @@ class HostAdminTest extends CountingHosts {
         add(1, 7);
         admin().drain(1, System.out::println);
         final ReplicaReport away = admin().survey(7).groups().get(7).get(0);
+        admin().readmit(1, System.out::println);
         admin().drain(away.hostId(), System.out::println);
+        admin().readmit(away.hostId(), System.out::println);
         admin().join(7, 3);
 
         assertThatThrownBy(() -> RawHostCalls.send(config(), 1, new HostCall.Discard(7, List.of())))

@@ -185,6 +185,7 @@ class PlacementTest extends AdministeredHosts {
     @Thorough
     void shouldCreateGroupsWhileAMinorityIsDown() {
         start(3, settings -> settings.adminUsers("*"));
+        IntStream.of(1, 2).forEach(id -> Spin.join(hosts.host(id).initCluster()));
         hosts.stop(3);
 
         admin().create(0, GROUPS, 1, 2, 3);

@@ -51,6 +51,7 @@ class RestoreEvidenceTest extends SplittingHosts {
     void shouldRefuseWhenTheGroupHasMovedToAHostThatSharesNoGroup() {
         startAndSave(2);
         admin().drain(1, line -> {});
+        admin().readmit(1, line -> {});
         hosts.create(IntStream.of(5), 1);
         IntStream.of(2, 1).forEach(hosts::stop);
         hosts.start(1);

@@ -88,6 +88,7 @@ class WipedHostTest {
         catchUp(2, 0);
         assertThat(hosts.host(2).groups()).containsExactly(0);
         assertThat(send(2, 1, Kind.ADD, 1)).isEqualTo(58);
+        admin().readmit(1, line -> {});
         admin().drain(2, line -> {});
         assertThat(hosts.host(2).groups()).isEmpty();
     }

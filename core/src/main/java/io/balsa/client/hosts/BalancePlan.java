@@ -80,9 +80,11 @@ public final class BalancePlan {
         survey.hosts().values().stream()
                 .filter(host -> host.replicas().stream().anyMatch(BalancePlan::hasFullDisk))
                 .forEach(host -> full.add(host.hostId()));
+        final List<Integer> drainedIds = survey.drainedHosts();
         staying = survey.hosts().values().stream()
                 .filter(HostStatus::takesGroups)
                 .map(HostStatus::hostId)
+                .filter(id -> !drainedIds.contains(id))
                 .filter(id -> !leaving.contains(id) && !full.contains(id) && !faults.avoids(id))
                 .mapToInt(id -> id)
                 .toArray();

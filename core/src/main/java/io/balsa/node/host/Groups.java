@@ -212,6 +212,9 @@ public final class Groups implements GroupAdmin, AutoCloseable {
             final int groupId, final int[] firstMemberIds, final long origin, final boolean isForMove) {
         final Membership members = membership(groupId, firstMemberIds);
         return inTurn(groupId, () -> {
+            if (!listed.containsKey(groupId)) {
+                holdings.checkNotDrained(groupId, nodeId);
+            }
             final CompletableFuture<Void> added = origin != 0 || listed.containsKey(groupId)
                     ? add(groupId, members, true, origin)
                     : holdings.whenInformedOfEnd(groupId)
@@ -338,6 +341,10 @@ public final class Groups implements GroupAdmin, AutoCloseable {
     }
 
     void checkRoom(final GroupLoop loop, final int groupId) {
+        // Until a drain has moved them, the groups of this host still split, and still need their members.
+        if (!loop.log().contains(groupId) && holdings.inventory().get().isEmptied(nodeId)) {
+            holdings.checkNotDrained(groupId, nodeId);
+        }
         final String refusal = loop.log().contains(groupId) ? null : GroupLoop.whyNoMemory(loops);
         if (refusal != null) {
             throw new IllegalStateException(refusal);
@@ -464,6 +471,9 @@ public final class Groups implements GroupAdmin, AutoCloseable {
         if (children.isClaimed(groupId)) {
             throw new IllegalStateException(
                     "a split is creating a group with this id: groupId=" + groupId + "; choose another id");
+        }
+        if (holdings.inventory().get().holdersOf(groupId).findAny().isEmpty()) {
+            holdings.checkNotDrained(groupId, members.voters());
         }
         final int[] knownIds = host.addresses().addressedIds();
         if (IntStream.of(members.voters()).anyMatch(id -> Arrays.binarySearch(knownIds, id) < 0)) {

@@ -237,6 +237,14 @@ final class Holdings {
         });
     }
 
+    /** Fails if a group would get a new replica on a drained host. */
+    void checkNotDrained(final int groupId, final int... hostIds) {
+        final String refusal = inventory.get().whyDrained(groupId, IntStream.of(hostIds));
+        if (refusal != null) {
+            throw new IllegalStateException(refusal);
+        }
+    }
+
     boolean isListed(final int groupId) {
         return inventory.get().holds(nodeId, groupId);
     }

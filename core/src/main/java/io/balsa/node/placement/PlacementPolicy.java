@@ -93,7 +93,7 @@ final class PlacementPolicy {
             return round.decision(repairs, Aim.REPAIR, state, repair);
         }
         final List<Integer> remembered = round.leaving.stream()
-                .filter(id -> !marks.isSet(id) || survey.hosts().containsKey(id))
+                .filter(id -> !round.isDrained(id) || survey.hosts().containsKey(id))
                 .toList();
         final String emptied = remembered.isEmpty() ? "" : "; leaves out " + round.describe(remembered);
         final String wait = round.whyToWait();
@@ -144,15 +144,20 @@ final class PlacementPolicy {
             this.missedMs = missedMs;
             this.marks = marks;
             leaving = Stream.concat(survey.hosts().keySet().stream(), missedMs.keySet().stream())
-                    .filter(id -> marks.isSet(id) || missedMs.getOrDefault(id, -1L) >= replaceMs)
+                    .filter(id -> isDrained(id) || missedMs.getOrDefault(id, -1L) >= replaceMs)
                     .collect(Collectors.toCollection(TreeSet::new));
             failures = targets.onSurvey(survey.groups().keySet());
             faults = new Faults(survey, failures, missedMs.keySet(), this::awaitsLearner, replaceMs);
         }
 
+        /** A drain sets a mark only on hosts with placement. */
+        private boolean isDrained(final int hostId) {
+            return marks.isSet(hostId) || inventory.get().isDrained(hostId);
+        }
+
         private boolean awaitsLearner(final int groupId, final int hostId) {
             return missedMs.containsKey(hostId)
-                    && !marks.isSet(hostId)
+                    && !isDrained(hostId)
                     && !inventory.get().isForMove(hostId, groupId);
         }
 
@@ -180,7 +185,7 @@ final class PlacementPolicy {
         String describe(final Collection<Integer> hostIds) {
             return hostIds.stream()
                     .map(id -> "host " + id
-                            + (marks.isSet(id)
+                            + (isDrained(id)
                                     ? " (drained)"
                                     : survey.hosts().containsKey(id)
                                             ? " (restarts or hangs)"

@@ -138,6 +138,7 @@ public final class HostsCommand {
         if (!survey.hosts().containsKey(hostId)
                 && survey.hosts().values().stream().allMatch(host -> host.placement() == null)
                 && survey.silentHosts().isEmpty()
+                && !survey.drainedHosts().contains(hostId)
                 && plan.steps().isEmpty()
                 && plan.problems().isEmpty()) {
             out.println("nothing to do: host " + hostId + " does not answer, and is in no group of the hosts "

@@ -56,12 +56,13 @@ public final class HostOperator {
 
     /** Lets each host have its share again. */
     void settle() {
-        if (!hasPlacement) {
-            admin().balance(line -> {});
-        } else if (drainedId != 0) {
+        if (drainedId != 0) {
             admin().readmit(drainedId, line -> {});
         }
         drainedId = 0;
+        if (!hasPlacement) {
+            admin().balance(line -> {});
+        }
     }
 
     /** Asks all hosts, and counts the moves since the last call. A restart would hide a replica that has stopped, so it fails the run. */
