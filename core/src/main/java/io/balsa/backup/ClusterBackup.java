@@ -6,6 +6,7 @@ import io.balsa.client.RequestRejectedException;
 import io.balsa.client.SnapshotPromise;
 import io.balsa.client.StatusProbe;
 import io.balsa.client.StatusReport;
+import io.balsa.client.hosts.ToolEnvironment;
 import io.balsa.codec.sbe.client.NodeRole;
 import io.balsa.disk.Disk;
 import io.balsa.disk.StorageException;
@@ -56,6 +57,7 @@ public final class ClusterBackup {
         }
     }
 
+    private final ToolEnvironment tools = ToolEnvironment.current();
     private final Disk disk;
     private final Function<String, StatusProbe> probes;
     private final Consumer<String> notes;
@@ -95,9 +97,9 @@ public final class ClusterBackup {
             final Duration timeout) {
         final List<Source> sources = sources(addresses.split(",", -1));
         final Deque<Source> left = new ArrayDeque<>(sources);
-        final long leaderDeadlineNs = System.nanoTime() + leaderTimeout.toNanos();
+        final long leaderDeadlineNs = tools.nanoTime() + leaderTimeout.toNanos();
         while (true) {
-            final long startNs = System.nanoTime();
+            final long startNs = tools.nanoTime();
             try {
                 final SnapshotPromise promise = askForSnapshot(left, timeout, leaderDeadlineNs);
                 final SnapshotFile copy = copy(promise, to, headOfCopy, timeout);
@@ -107,7 +109,7 @@ public final class ClusterBackup {
                 final Source failed = left.removeFirst();
                 if (left.isEmpty()
                         || (e instanceof StorageException storage && !storage.isDamage())
-                        || System.nanoTime() - startNs >= timeout.toNanos()
+                        || tools.nanoTime() - startNs >= timeout.toNanos()
                         || Thread.currentThread().isInterrupted()
                         || disk.exists(to)) {
                     throw e;
@@ -166,7 +168,7 @@ public final class ClusterBackup {
     }
 
     private StatusReport await(final StatusProbe probe, final SnapshotPromise promise, final Duration timeout) {
-        final long startNs = System.nanoTime();
+        final long startNs = tools.nanoTime();
         long toldNs = startNs;
         while (true) {
             final StatusReport status = probe.ask(PROBE_TIMEOUT);
@@ -178,7 +180,7 @@ public final class ClusterBackup {
                         + ", address=" + promise.address()
                         + "; the node's log shows the cause, such as a full disk; fix the cause and try again");
             }
-            final long nowNs = System.nanoTime();
+            final long nowNs = tools.nanoTime();
             if (nowNs - startNs >= timeout.toNanos()) {
                 throw new ClientException("no snapshot within " + timeout.toSeconds() + " s: node="
                         + promise.nodeId() + ", address=" + promise.address() + ", expected index=" + promise.index()
@@ -269,7 +271,7 @@ public final class ClusterBackup {
             } catch (final RequestRejectedException e) {
                 throw e;
             } catch (final ClientException e) {
-                if (System.nanoTime() - leaderDeadlineNs >= 0) {
+                if (tools.nanoTime() - leaderDeadlineNs >= 0) {
                     throw e;
                 }
                 // Wait and retry: the cluster may have no leader for a moment, for example during an election.

@@ -4,6 +4,7 @@ import io.balsa.client.ClientConfig;
 import io.balsa.client.ClientException;
 import io.balsa.client.HostCalls;
 import io.balsa.client.HostSurvey;
+import io.balsa.client.hosts.ToolEnvironment;
 import io.balsa.disk.Disk;
 import io.balsa.disk.FileDisk;
 import io.balsa.node.restore.Numbering;
@@ -33,11 +34,12 @@ import org.jspecify.annotations.Nullable;
 public final class GroupBackups {
     private static final Duration SNAPSHOT_TIMEOUT = Duration.ofMinutes(10);
 
-    private final Disk disk = new FileDisk();
+    private final Disk disk;
     private final ClientConfig config;
     private final Consumer<String> progress;
 
-    private GroupBackups(final ClientConfig config, final Consumer<String> progress) {
+    private GroupBackups(final ClientConfig config, final Consumer<String> progress, final Disk disk) {
+        this.disk = disk;
         this.config = config;
         this.progress = progress;
     }
@@ -48,7 +50,16 @@ public final class GroupBackups {
      * @param progress gets lines of text with the progress and with warnings, on any thread
      */
     public static GroupBackups of(final ClientConfig config, final Consumer<String> progress) {
-        return new GroupBackups(config, progress);
+        return of(config, progress, new FileDisk());
+    }
+
+    /**
+     * Creates an instance whose backups are on another disk.
+     *
+     * @hidden only the simulator uses it
+     */
+    public static GroupBackups of(final ClientConfig config, final Consumer<String> progress, final Disk disk) {
+        return new GroupBackups(config, progress, disk);
     }
 
     /**
@@ -88,7 +99,7 @@ public final class GroupBackups {
                         .create(addresses, file, GroupSet::asPart, timeout);
                 return BackupSplits.childIds(disk, file);
             };
-            new HostsBackup(disk, () -> calls.survey(0, Integer.MAX_VALUE, goneIds), copy, System::nanoTime, progress)
+            new HostsBackup(disk, () -> calls.survey(0, Integer.MAX_VALUE, goneIds), copy, ToolEnvironment.current()::nanoTime, progress)
                     .create(folder.toAbsolutePath());
         }
     }

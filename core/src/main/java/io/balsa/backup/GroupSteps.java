@@ -1,10 +1,10 @@
 package io.balsa.backup;
 
 import io.balsa.client.ClientException;
+import io.balsa.client.hosts.ToolEnvironment;
 import io.balsa.disk.StorageException;
 import java.util.Set;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
@@ -22,7 +22,7 @@ public final class GroupSteps {
     /** After a failure or an interruption, no further step begins. The failure is thrown when the running steps have ended. */
     public static void run(
             final Set<Integer> groupIds, final String kind, final Consumer<String> notes, final IntConsumer step) {
-        final ExecutorService threads = Executors.newFixedThreadPool(THREADS);
+        final ExecutorService threads = ToolEnvironment.current().newThreads(THREADS);
         final AtomicReference<@Nullable RuntimeException> failure = new AtomicReference<>();
         final AtomicInteger doneCount = new AtomicInteger();
         groupIds.forEach(groupId -> threads.execute(() -> {

@@ -4,6 +4,7 @@ import io.balsa.client.ClientException;
 import io.balsa.client.HostCalls;
 import io.balsa.client.SnapshotPiece;
 import io.balsa.client.StatusProbe;
+import io.balsa.client.hosts.ToolEnvironment;
 import io.balsa.disk.ReadOnlyFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -44,7 +45,7 @@ final class RemoteFile implements ReadOnlyFile {
      * @param patience for how long to try newer snapshots
      */
     static RemoteFile openNewest(final String address, final StatusProbe node, final Duration patience) {
-        final long startNs = System.nanoTime();
+        final long startNs = ToolEnvironment.current().nanoTime();
         try {
             long failedIndex = -1;
             while (true) {
@@ -57,7 +58,7 @@ final class RemoteFile implements ReadOnlyFile {
                     file.pieceAt(0);
                     return file;
                 } catch (final ClientException e) {
-                    if (index == failedIndex || System.nanoTime() - startNs >= patience.toNanos()) {
+                    if (index == failedIndex || ToolEnvironment.current().nanoTime() - startNs >= patience.toNanos()) {
                         throw e;
                     }
                     failedIndex = index;

@@ -8,8 +8,8 @@ import io.balsa.client.ReplicaReport;
 import io.balsa.client.hosts.RestoreCall;
 import io.balsa.client.hosts.RestoreCall.Step;
 import io.balsa.client.hosts.RestoreMark;
+import io.balsa.client.hosts.ToolEnvironment;
 import io.balsa.log.state.Origin;
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -35,13 +35,14 @@ final class RestoreCalls implements AutoCloseable {
 
     final int groupId;
 
-    private final long token = new SecureRandom().nextLong();
+    private final ToolEnvironment tools = ToolEnvironment.current();
+    private final long token = tools.nextRandom();
     private final SortedMap<Integer, RestoreMark> marks = new TreeMap<>();
     private final Set<Integer> claimedIds = new TreeSet<>();
     private final HostCalls calls;
     private final Consumer<String> notes;
     private HostSurvey hosts = new HostSurvey(List.of(), List.of());
-    private volatile long toldNs = System.nanoTime();
+    private volatile long toldNs = tools.nanoTime();
 
     RestoreCalls(final ClientConfig config, final int groupId, final Consumer<String> notes) {
         if (groupId < 0) {
@@ -145,8 +146,8 @@ final class RestoreCalls implements AutoCloseable {
 
     /** Reports progress, unless the last report is recent. */
     void tell(final Supplier<String> text) {
-        if (System.nanoTime() - toldNs >= TELL_NS) {
-            toldNs = System.nanoTime();
+        if (tools.nanoTime() - toldNs >= TELL_NS) {
+            toldNs = tools.nanoTime();
             notes.accept(text.get());
         }
     }

@@ -9,6 +9,7 @@ import io.balsa.client.hosts.Inventory;
 import io.balsa.client.hosts.Leftovers;
 import io.balsa.client.hosts.Targets;
 import io.balsa.client.hosts.Tolerance;
+import io.balsa.client.hosts.ToolEnvironment;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -36,6 +37,7 @@ final class BalanceRun {
     private static final int NAMED_PROBLEMS = 5;
     private static final long TELL_NS = TimeUnit.SECONDS.toNanos(1);
 
+    private final ToolEnvironment tools = ToolEnvironment.current();
     private final HostCalls calls;
     private final int parallelGroups;
     private final long patienceNs;
@@ -49,7 +51,7 @@ final class BalanceRun {
 
     private volatile @Nullable RuntimeException fatal;
     private volatile @Nullable String lastFailure;
-    private long toldNs = System.nanoTime() - TELL_NS;
+    private long toldNs = tools.nanoTime() - TELL_NS;
 
     /** @param patienceNs time without progress after which the run fails */
     BalanceRun(
@@ -98,12 +100,12 @@ final class BalanceRun {
                 leastWork.put(failures.reasons().keySet(), work);
                 mostParts = Math.max(parts, mostParts);
                 fruitlessRounds = 0;
-                progressNs = System.nanoTime();
+                progressNs = tools.nanoTime();
             }
             problems.addAll(failures.messages());
             problems.addAll(obstacles);
             groupsLeft.set(groups.size() + obstacles.size());
-            if (fruitlessRounds++ >= LEAST_FRUITLESS_ROUNDS && System.nanoTime() - progressNs >= patienceNs) {
+            if (fruitlessRounds++ >= LEAST_FRUITLESS_ROUNDS && tools.nanoTime() - progressNs >= patienceNs) {
                 throw stuck(drainedIds);
             }
             tell();
@@ -167,7 +169,7 @@ final class BalanceRun {
     }
 
     private void runRound(final HostSurvey survey, final Queue<List<BalanceStep>> groups) {
-        final List<Thread> workers = Stream.generate(() -> new Thread(() -> work(survey, groups), "balsa-balance"))
+        final List<Thread> workers = Stream.generate(() -> tools.newThread(() -> work(survey, groups), "balsa-balance"))
                 .limit(Math.min(parallelGroups, groups.size()))
                 .toList();
         try {
@@ -235,8 +237,8 @@ final class BalanceRun {
     }
 
     private void tell() {
-        if (System.nanoTime() - toldNs >= TELL_NS) {
-            toldNs = System.nanoTime();
+        if (tools.nanoTime() - toldNs >= TELL_NS) {
+            toldNs = tools.nanoTime();
             progress.accept(moved() + ", groups left=" + groupsLeft
                     + (problems.isEmpty() ? "" : "; waiting for " + problems.peek()));
         }

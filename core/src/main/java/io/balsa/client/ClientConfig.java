@@ -1,5 +1,6 @@
 package io.balsa.client;
 
+import io.balsa.client.hosts.ToolEnvironment;
 import io.balsa.codec.ClientFrame;
 import io.balsa.link.MemberAddress;
 import io.balsa.link.Settings;
@@ -240,7 +241,7 @@ public final class ClientConfig {
 
     /** Returns the provider that creates the client's sockets, with TLS if it is enabled. */
     SelectorProvider sockets() {
-        return tls.over(SelectorProvider.provider());
+        return tls.over(ToolEnvironment.current().sockets());
     }
 
     /** Returns whether the client never uses TLS. */

@@ -13,6 +13,11 @@ import io.balsa.network.NodeIdentity;
 import io.balsa.network.OwnHost;
 import io.balsa.network.Transport;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.agrona.concurrent.NanoClock;
 
@@ -62,6 +67,24 @@ public interface Environment extends AutoCloseable {
     /** Returns whether the address of a node is shown to belong to another machine. */
     default boolean isElsewhere(final Member node) {
         return OwnHost.isElsewhere(node.host(), node.peerPort());
+    }
+
+    /**
+     * Creates the threads for the steps of a restore that block.
+     *
+     * @hidden only the simulator overrides it
+     */
+    default ExecutorService newRestoreThreads() {
+        return Executors.newCachedThreadPool(task -> new Thread(task, "balsa-restore"));
+    }
+
+    /**
+     * Returns an executor that runs each short task after a delay, on any thread.
+     *
+     * @hidden only the simulator overrides it
+     */
+    default Executor after(final long delayMs) {
+        return CompletableFuture.delayedExecutor(delayMs, TimeUnit.MILLISECONDS, Runnable::run);
     }
 
     /** Returns 64 random bits, for identities and election timeouts. */

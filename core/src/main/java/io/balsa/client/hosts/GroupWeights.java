@@ -6,7 +6,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -36,13 +35,13 @@ public final class GroupWeights {
     /** Measures for two seconds, or only briefly if all groups are idle. An interrupt shortens the time. */
     public static GroupWeights measure(final Supplier<HostSurvey> surveys) {
         final HostSurvey first = surveys.get();
-        LockSupport.parkNanos(BRIEF_NS);
+        ToolEnvironment.current().sleep(BRIEF_NS);
         final GroupWeights brief = new GroupWeights().add(first).add(surveys.get());
         if (brief.weights.values().stream().noneMatch(weight -> weight.load > 0)) {
             return brief;
         }
         for (int i = 1; i < BRIEFS; i++) {
-            LockSupport.parkNanos(BRIEF_NS);
+            ToolEnvironment.current().sleep(BRIEF_NS);
         }
         return new GroupWeights().add(first).add(surveys.get());
     }

@@ -28,7 +28,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -48,7 +47,7 @@ final class RestoreDesk implements AutoCloseable {
     private static final byte[] NOTHING = {};
 
     private final Map<Integer, Run> runs = new ConcurrentHashMap<>();
-    private final ExecutorService threads = Executors.newCachedThreadPool(task -> new Thread(task, "balsa-restore"));
+    private final ExecutorService threads;
     private final Host host;
     private final GroupRestores groups;
     private final Disk disk;
@@ -72,6 +71,7 @@ final class RestoreDesk implements AutoCloseable {
     RestoreDesk(final Host host, final GroupRestores groups) {
         this.host = host;
         this.groups = groups;
+        threads = host.environment().newRestoreThreads();
         disk = host.environment().disk();
         folder = host.config().dataDirectory().resolve("restores");
         delete(folder);
@@ -97,10 +97,10 @@ final class RestoreDesk implements AutoCloseable {
             run.last = call;
         }
         run.usedNs = host.environment().clock().nanoTime();
-        return run.result
-                .thenApply(body -> new Answer(ResponseStatus.OK, body))
-                .completeOnTimeout(
-                        new Answer(ResponseStatus.CHANGE_DELAYED, NOTHING), ANSWER_MS, TimeUnit.MILLISECONDS);
+        final CompletableFuture<Answer> answer = run.result.thenApply(body -> new Answer(ResponseStatus.OK, body));
+        return answer.completeAsync(
+                () -> new Answer(ResponseStatus.CHANGE_DELAYED, NOTHING),
+                host.environment().after(ANSWER_MS));
     }
 
     private Run claim(final RestoreCall call) {
