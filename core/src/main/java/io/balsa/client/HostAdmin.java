@@ -1,7 +1,6 @@
 package io.balsa.client;
 
 import io.balsa.client.hosts.HostCall;
-import io.balsa.client.hosts.HostCall.Operation;
 import io.balsa.client.hosts.Inventory;
 import io.balsa.client.hosts.Leftovers;
 import io.balsa.client.hosts.Standing;
@@ -23,7 +22,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Administers a cluster of {@code RaftHost}s over the network: lists, creates and removes groups, and spreads them over the hosts.
  *
- * <p>A host accepts changes only from the users in its setting {@code admin.users}. Other callers get a {@link RequestRejectedException}. All
+ * <p>A host accepts changes only from the users in its setting {@code admin.users}. Without that setting, and unless the host requires TLS,
+ * every client may {@link #create}. Other callers get a {@link RequestRejectedException}. All
  * other failures are {@link ClientException}s. Every method is safe to repeat, also after an interruption.
  *
  * <p>Threading: immutable; the calls block. Each call opens and closes its own connections.
@@ -91,7 +91,8 @@ public final class HostAdmin {
 
     /**
      * Creates groups with consecutive ids, and waits until they are durable on those of their hosts that answer, which must be a majority.
-     * The others get their replicas when they return. Groups that already exist with the same first members stay as they are.
+     * The others get their replicas when they return. A group that exists stays as it is, also after a move or a
+     * restore. The call fails if it was created with other members.
      *
      * @param hostIds the voters of each group
      */
@@ -114,29 +115,22 @@ public final class HostAdmin {
                 throw new ClientException("the id belongs to a group: groupId=" + id + ", " + survey.problemOf(id)
                         + "; choose another id, start its hosts, or restore it");
             }
-            for (final List<ReplicaReport> replicas : survey.groups().values()) {
-                final ReplicaReport known = replicas.get(0);
-                if (!known.firstMembers().equals(members)) {
-                    throw new ClientException("the id belongs to a group that was created on other hosts: groupId="
-                            + known.groupId() + ", hosts=" + known.firstMembers() + "; choose another id");
-                }
-            }
+            // Only its replica can tell whether a group has other first members because it was restored.
+            survey.groups().values().stream()
+                    .map(List::getFirst)
+                    .filter(known -> !known.firstMembers().equals(members))
+                    .forEach(known ->
+                            calls.change(survey, known.hostId(), new HostCall.Create(known.groupId(), 1, members)));
             IntStream.rangeClosed(firstGroupId, lastId(firstGroupId, count))
                     .filter(id -> !survey.groups().containsKey(id))
                     .findFirst()
                     .ifPresent(id -> survey.checkNotDrained(id, members));
             // All hosts at once, or the first one would lead all groups.
             forAll(present, hostId -> {
-                for (final Operation operation : List.of(Operation.CREATE, Operation.JOIN)) {
-                    final IntStream ids = IntStream.rangeClosed(firstGroupId, lastId(firstGroupId, count))
-                            .filter(id -> needed(survey.groups().get(id), hostId) == operation);
-                    callsFor(
-                                    ids,
-                                    (first, number) -> operation == Operation.CREATE
-                                            ? new HostCall.Create(first, number, members)
-                                            : new HostCall.Join(first, number, members, 0, 0, 0))
-                            .forEach(call -> calls.change(survey, hostId, call));
-                }
+                final IntStream ids = IntStream.rangeClosed(firstGroupId, lastId(firstGroupId, count))
+                        .filter(id -> lacks(survey.groups().get(id), members, hostId));
+                callsFor(ids, (first, number) -> new HostCall.Create(first, number, members))
+                        .forEach(call -> calls.change(survey, hostId, call));
             });
         }
     }
@@ -148,17 +142,12 @@ public final class HostAdmin {
                 .toArray(CompletableFuture<?>[]::new)));
     }
 
-    /** A host that lacks a group with committed entries must join it, because the host may have lost its disk. */
-    private static @Nullable Operation needed(final @Nullable List<ReplicaReport> replicas, final int hostId) {
-        if (replicas == null) {
-            return Operation.CREATE;
-        }
-        if (!replicas.get(0).hasMember(hostId) || replicas.stream().anyMatch(replica -> replica.hostId() == hostId)) {
-            return null;
-        }
-        return replicas.stream().anyMatch(replica -> replica.logOrigin() != 0 || replica.commitIndex() > 0)
-                ? Operation.JOIN
-                : Operation.CREATE;
+    private static boolean lacks(
+            final @Nullable List<ReplicaReport> replicas, final List<Integer> firstMembers, final int hostId) {
+        return replicas == null
+                || (replicas.getFirst().firstMembers().equals(firstMembers)
+                        && replicas.getFirst().hasMember(hostId)
+                        && replicas.stream().noneMatch(replica -> replica.hostId() == hostId));
     }
 
     /** Starts an empty replica of an existing group on a host. Then make the host a member with {@link ClusterChange}. */

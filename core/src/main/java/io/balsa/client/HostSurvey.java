@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -60,10 +61,11 @@ public final class HostSurvey {
                     .forEach(replica -> groups.computeIfAbsent(replica.groupId(), id -> new ArrayList<>())
                             .add(replica));
         }
-        // A host without an inventory cannot say that its replica belongs to a later group.
+        final Set<Integer> answeringIds =
+                reports.stream().map(HostStatus::hostId).collect(Collectors.toSet());
         groups.entrySet()
-                .removeIf(group -> inventory.hasEnded(group.getKey())
-                        && group.getValue().stream().allMatch(replica -> keeperIds.contains(replica.hostId())));
+                .removeIf(
+                        group -> inventory.hasEnded(group.getKey()) && isBeyondWrites(group.getValue(), answeringIds));
         this.reports = List.copyOf(reports);
         for (final HostStatus host : reports) {
             final List<ReplicaReport> living = host.replicas().stream()
@@ -81,6 +83,19 @@ public final class HostSurvey {
                 .forEach(id -> unseen.put(id, inventory.holdersOf(id).boxed().toList()));
     }
 
+    /** The end of an id proves nothing about a replica. But a group takes no write once half of its voters have shown that they lack it. */
+    private static boolean isBeyondWrites(final List<ReplicaReport> replicas, final Set<Integer> answeringIds) {
+        final Set<Integer> lackingIds = new TreeSet<>(answeringIds);
+        replicas.forEach(replica -> lackingIds.remove(replica.hostId()));
+        return replicas.stream()
+                .allMatch(replica -> !replica.isJoint()
+                        && 2
+                                        * replica.voters().stream()
+                                                .filter(lackingIds::contains)
+                                                .count()
+                                >= replica.voters().size());
+    }
+
     /** Drops the unseen groups that an earlier survey did not miss, unless all their hosts are silent. Only before this object is shared. */
     HostSurvey confirmedBy(final HostSurvey earlier) {
         unseen.entrySet()
@@ -94,12 +109,15 @@ public final class HostSurvey {
     }
 
     /**
-     * Returns the groups that have ended since an earlier survey. A later group may have taken such an id.
+     * Returns the groups that have ended since an earlier survey, or were ending during it. A later group may have taken such an id.
      *
      * @hidden only backups use it
      */
     public List<Integer> endedSince(final HostSurvey earlier) {
-        return inventory.endedSince(earlier.inventory).boxed().toList();
+        return Stream.concat(
+                        inventory.endedSince(earlier.inventory).boxed(),
+                        earlier.groups.keySet().stream().filter(earlier.inventory::hasEnded))
+                .toList();
     }
 
     boolean answersAny(final List<Integer> hostIds) {
@@ -154,7 +172,7 @@ public final class HostSurvey {
         return Collections.unmodifiableSortedMap(unseen);
     }
 
-    /** Returns the replicas by group id, without ended groups. The first replica of each list is the leader, or else the one with the highest term. */
+    /** Returns the replicas by group id, without ended groups that can take no write. The first replica of each list is the leader, or else the one with the highest term. */
     public SortedMap<Integer, List<ReplicaReport>> groups() {
         return Collections.unmodifiableSortedMap(groups);
     }

@@ -113,25 +113,27 @@ public final class RaftHost implements ClientConfig.LocalNode, AutoCloseable {
     }
 
     /**
-     * Creates this host's replica of a new group. Each member must get the same call. The call may be repeated at every start. It has no
-     * effect if the replica exists, or has moved to another host. If this host has lost the replica with its disk, the call acts like
-     * {@link #join}. To learn that, a host that has just started waits for the other hosts, at most 4.5 seconds. A host that has heard
-     * of no group waits until all {@linkplain NodeConfig#firstMembers first hosts} have answered; see also {@link #initCluster}.
+     * Creates this host's replica of a new group. Each member gets the same call; {@link io.balsa.client.HostAdmin#create} makes all these calls.
+     * The call may be repeated at every start. It has no effect if the replica exists, or if a move or a restore has put the group on other
+     * hosts. If this host has lost the replica with its disk, the call acts like {@link #join}.
+     *
+     * <p>Without a replica, the host asks the others. After a start, it gives them up to 4.5 seconds to connect. For a new id, it waits until a
+     * majority of the hosts answers, and later calls may pass this one meanwhile. A new cluster needs all its
+     * {@linkplain NodeConfig#firstMembers first hosts}; see also {@link #initCluster}.
      *
      * @param groupId 0 or higher; never used for another group of this cluster
      * @param memberIds the node ids of the first voters, including this host
-     * @return completes when the replica is durable and runs. Fails with an {@link IllegalStateException} if the group was removed from this
-     *     host without a move or exists with other first members, if its replica has failed, if a member's address is unknown, or if the disk
+     * @return completes when the replica is durable and runs. Fails with an {@link IllegalStateException} if the group has ended,
+     *     if another group has or had the id, if its replica has failed, if a member's address is unknown, or if the disk
      *     is full. See also {@link NodeSetting#CLUSTER_EXISTS}
      * @throws IllegalArgumentException if an id is invalid, or this host is not among the members
      */
     public CompletableFuture<Void> create(final int groupId, final int... memberIds) {
-        return additions.add(() -> parts.groups().create(groupId, memberIds));
+        return additions.add(() -> parts.groups().lives().create(groupId, memberIds));
     }
 
     /**
-     * Founds a cluster whose only first host listens beyond loopback, like {@link RaftNode#initCluster}. Until then, {@link #create} waits. The
-     * cluster exists from its first group on; after an earlier restart, repeat the call.
+     * Founds a cluster whose only first host listens beyond loopback, like {@link RaftNode#initCluster}. Until then, {@link #create} waits.
      *
      * @return completes when the host may create groups
      */
@@ -155,7 +157,7 @@ public final class RaftHost implements ClientConfig.LocalNode, AutoCloseable {
      * @throws IllegalArgumentException if an id is invalid
      */
     public CompletableFuture<Void> join(final int groupId, final int... firstMemberIds) {
-        return additions.add(() -> parts.groups().join(groupId, firstMemberIds));
+        return additions.add(() -> parts.groups().lives().join(groupId, firstMemberIds));
     }
 
     /**
@@ -170,19 +172,19 @@ public final class RaftHost implements ClientConfig.LocalNode, AutoCloseable {
     }
 
     /**
-     * Ends a group for good, and deletes this host's replica. The cluster no longer expects the group on any host, even on one that is down or
-     * has lost its disk. Call it on a host that has the group. Other hosts then delete their replicas if they have {@code admin.users} or
-     * placement; otherwise call it on each. A repeated call spares a later group with this id, unless this host has had a replica of it.
+     * Ends a group for good, and deletes its replicas on all hosts. Any host may get the call. A host that is down deletes its replica when it
+     * returns. A repeated call spares a group that was restored since, unless this host has had a replica of it.
      *
-     * @return completes like {@link #remove}
+     * @return completes like {@link #remove}, and when the other hosts that answer have deleted their replicas. Fails with an
+     *     {@link IllegalStateException} if only silent hosts have the group
      */
     public CompletableFuture<Void> end(final int groupId) {
-        return parts.groups().end(groupId);
+        return parts.groups().lives().end(groupId);
     }
 
-    /** @hidden the range store never uses an id again, so it also ends a group that a host has entered again after its end */
+    /** @hidden each host of the range store ends its own merged ranges, so this asks no other host, and also records the end of a lost one */
     public CompletableFuture<Void> endId(final int groupId) {
-        return parts.groups().endId(groupId);
+        return parts.groups().lives().endId(groupId);
     }
 
     /** @hidden the range store ends the merged ranges among the groups that any host has or had */

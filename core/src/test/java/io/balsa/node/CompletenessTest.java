@@ -111,7 +111,7 @@ class CompletenessTest extends CountingHosts {
         Spin.poll(() -> hosts.inventory(3).hasEnded(7));
         assertThat(run(0, "status --check")).contains("groups: 1, ");
         backups().create(folder());
-        Spin.until(() -> back.groups().length == (isEmptied || !adminUsers.isEmpty() ? 0 : 1));
+        Spin.until(() -> back.groups().length == 0);
         if (isEmptied) {
             assertThatThrownBy(() -> Spin.join(back.create(7, 1, 2, 3))).hasMessageContaining("was removed");
         }
@@ -192,7 +192,7 @@ class CompletenessTest extends CountingHosts {
     void shouldEnterAReplicaAgainWhenNoHostProvesThatItsLogHasEnded() {
         startApart(0);
 
-        Spin.join(hosts.host(1).end(7));
+        Spin.join(hosts.host(1).endId(7));
 
         awaitKnown(1, 2, 7);
         assertThat(hosts.inventory(1).endOf(7)).isPositive();

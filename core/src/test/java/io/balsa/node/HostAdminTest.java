@@ -3,6 +3,7 @@ package io.balsa.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.balsa.backup.GroupBackups;
 import io.balsa.client.ClientConfig;
 import io.balsa.client.ClusterChange;
 import io.balsa.client.GroupClient;
@@ -30,18 +31,19 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
+import org.agrona.IoUtil;
 import org.junit.jupiter.api.Test;
 
 class HostAdminTest extends CountingHosts {
     private static final int GROUPS = 12;
 
     @Test
-    void shouldListButRefuseAllChangesByDefault() {
+    void shouldOnlyListAndCreateByDefault() {
         start(1, settings -> settings.set(NodeSetting.MAX_RESPONSE_BYTES, 1024));
         hosts.create(IntStream.concat(IntStream.range(0, 70), IntStream.of(Integer.MAX_VALUE)), 1);
 
-        for (final Operation operation :
-                EnumSet.complementOf(EnumSet.of(Operation.LIST, Operation.INVENTORY, Operation.GONE))) {
+        for (final Operation operation : EnumSet.complementOf(
+                EnumSet.of(Operation.LIST, Operation.INVENTORY, Operation.GONE, Operation.CREATE))) {
             assertThatThrownBy(() -> RawHostCalls.send(config(), 1, CallFrame.of(operation, 5, 1, List.of(1))))
                     .isInstanceOf(RequestRejectedException.class)
                     .hasMessageContaining("admin.users");
@@ -144,8 +146,12 @@ class HostAdminTest extends CountingHosts {
         add(2, 7);
         final HostCall lateJoin =
                 HostCall.Join.of(admin().survey().groups().get(7).get(0));
+        final GroupBackups backups = GroupBackups.of(config(), line -> {});
+        backups.create(directory.resolve("backup"));
         admin().remove(7, 1, 2);
-        admin().create(7, 1, 1);
+        hosts.stop(2);
+        backups.replace(directory.resolve("backup"), 7, 1);
+        hosts.start(2);
         add(1, 7);
         RawHostCalls.send(config(), 2, lateJoin);
         assertThat(admin().survey().problemOf(7)).contains("another group with this id");
@@ -232,10 +238,16 @@ class HostAdminTest extends CountingHosts {
     @Thorough
     void shouldRemoveNothingWhenAHostRefusesOrTwoGroupsHaveTheId() {
         start(2, settings -> settings.adminUsers("*"));
-        hosts.stop(2);
-        hosts.start(hosts.config(2).adminUsers("anna").build());
+        final Member second = hosts.host(2).config().self();
         hosts.create(IntStream.of(7, 8), 1);
-        hosts.create(IntStream.of(8), 2);
+        // Host 2 founds its group while it takes itself for a cluster.
+        hosts.stop(2);
+        hosts.stop(1);
+        IoUtil.delete(directory.resolve("host-2").toFile(), false);
+        Spin.join(hosts.start(hosts.config(2).members(second).build()).create(8, 2));
+        hosts.stop(2);
+        hosts.start(1);
+        hosts.start(hosts.config(2).adminUsers("anna").build());
         IntStream.of(1, 2).forEach(this::addToAll);
         // A replica answers a command before it publishes its status.
         Spin.until(() -> admin().survey(8).groups().get(8).stream()
@@ -267,7 +279,7 @@ class HostAdminTest extends CountingHosts {
         start(3, settings -> settings.adminUsers("*"));
         assertThat(run(0, "hosts create 1-6 --on 1,2")).contains("6 of 6");
         assertThat(run(0, "hosts create 1-6 --on 1,2")).contains("6 of 6");
-        assertThat(run(1, "hosts create 6 --on 3")).contains("created on other hosts");
+        assertThat(run(1, "hosts create 6 --on 3")).contains("first members=[3], found=[1, 2]");
         addToAll(1);
         assertThat(run(0, "status")).contains("groups: 6");
         assertThat(run(0, "status --json")).contains("\"voters\":[1,2]");

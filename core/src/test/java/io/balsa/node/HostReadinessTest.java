@@ -102,7 +102,7 @@ class HostReadinessTest extends CountingHosts {
         Spin.join(hosts.leader(0)
                 .changeMembership(MembershipChange.builder().remove(3).build()));
 
-        Spin.poll(() -> hosts.inventory(1).hasReleased(3, 0));
+        Spin.poll(() -> hosts.inventory(1).hasRow(3, 0) && !hosts.inventory(1).holds(3, 0));
         awaitPage(3, " 200 ");
     }
 

@@ -61,7 +61,8 @@ class RaftHostTest extends CountingHosts {
         assertThatThrownBy(() -> host.join(4)).hasMessageContaining("needs members");
         assertThatThrownBy(() -> host.create(4, 2)).hasMessageContaining("use join");
         assertThatThrownBy(() -> Spin.join(host.create(4, 1, 2))).hasMessageContaining("no address");
-        assertThatThrownBy(() -> Spin.join(host.create(1, 1, 2))).hasMessageContaining("other first members");
+        assertThatThrownBy(() -> Spin.join(host.create(1, 1, 2)))
+                .hasMessageContaining("first members=[1, 2], found=[1]");
         assertThat(host.groups()).containsExactly(1);
     }
 

@@ -180,15 +180,11 @@ class SplitCopiesTest extends SplittingHosts {
     }
 
     @Test
-    void shouldKeepAChildThatTakesTheIdOfADissolvedGroup() {
+    void shouldKeepAChildWhenTheEndOfAnotherLogArrives() {
         snapshotEntries = 4;
         start(3, false);
-        admin().create(1, 1, 1);
-        Spin.join(hosts.leader(1).submit(PurseMachine.command(Kind.ADD, 7)));
-        final HostCall late = new HostCall.End(
-                1, List.of(admin().survey(1).groups().get(1).get(0).logOrigin()));
-        admin().remove(1, 1);
         splitWithoutHost3();
+        final HostCall late = new HostCall.End(1, List.of(77L));
         IntStream.of(1, 2).forEach(id -> RawHostCalls.send(ClientConfig.of(hosts.clientAddresses()), id, late));
 
         hosts.start(3);

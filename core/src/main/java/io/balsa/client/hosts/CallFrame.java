@@ -49,6 +49,10 @@ public record CallFrame(
             case GONE -> new HostCall.ListGone();
             case LED_GROUPS -> new HostCall.ListLed(groupId);
             case INIT -> new HostCall.Init(count != 0);
+            case CLAIM ->
+                new HostCall.Claim(
+                        values.stream().map(HostCall.Claim.Id::decode).toList());
+            case ENDED -> new HostCall.Ended(groupId, index);
         };
     }
 

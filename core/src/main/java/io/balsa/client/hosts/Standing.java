@@ -4,6 +4,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * What a host has of one group: the evidence on which other hosts delete their replicas.
@@ -12,7 +13,7 @@ import java.util.List;
  *   | kind 1 | origin 8 | appliedIndex 8 | appliedTerm 8 | voters | learners | length 2 | termStarts |
  * </pre>
  *
- * <p>All fields after the kind are set only for {@link Kind#SERVING}.
+ * <p>The fields after the kind are set only for {@link Kind#SERVING}. An {@link Kind#UNSURE} host may know the origin.
  *
  * @param origin number of the origin of the group's log
  * @param termStarts where the last terms of that log began
@@ -42,7 +43,16 @@ public record Standing(
     }
 
     public static Standing of(final Kind kind) {
-        return new Standing(kind, 0, 0, 0, List.of(), List.of(), new byte[0]);
+        return of(kind, 0);
+    }
+
+    public static Standing of(final Kind kind, final long origin) {
+        return new Standing(kind, origin, 0, 0, List.of(), List.of(), new byte[0]);
+    }
+
+    /** Decodes the answer to a call. A host that does not answer is {@link Kind#UNSURE}. */
+    public static CompletableFuture<Standing> ask(final CompletableFuture<byte[]> answer) {
+        return answer.thenApply(Standing::decode).exceptionally(_ -> of(Kind.UNSURE));
     }
 
     public byte[] encode() {

@@ -7,6 +7,8 @@ import io.balsa.consensus.membership.Membership;
 import io.balsa.log.directory.ReplicaStorage;
 import io.balsa.log.shared.SharedLog;
 import io.balsa.node.events.NodeEvents;
+import io.balsa.node.lifecycle.Evidence;
+import io.balsa.node.lifecycle.Request;
 import io.balsa.node.placement.PeerCalls;
 import io.balsa.node.replica.MoveMark;
 import io.balsa.node.replica.NewGroup;
@@ -59,27 +61,26 @@ final class Children implements SplitHost {
 
     @Override
     public CompletableFuture<Stage> claim(final NewGroup child) {
-        final CompletableFuture<Stage> own = new CompletableFuture<>();
-        return groups.inTurn(child.groupId(), () -> {
-                    own.complete(claimHere(child));
-                    return CompletableFuture.completedFuture(null);
-                })
-                .thenCompose(none -> own)
+        final int groupId = child.groupId();
+        return groups.inTurn(groupId, () -> CompletableFuture.completedFuture(claimHere(child)))
                 .thenCombine(
-                        isUsedElsewhere(child.groupId(), child.firstMembers()),
-                        (stage, isUsed) -> isUsed ? Stage.TAKEN : stage)
+                        isUsedElsewhere(groupId, child.firstMembers()), (stage, isUsed) -> isUsed ? Stage.TAKEN : stage)
                 .exceptionally(error -> Stage.BARRED);
     }
 
     private Stage claimHere(final NewGroup child) {
         claims.values().removeIf(split -> !isWaiting(split));
-        return switch (child.placeIn(groups.loopOf(child.groupId()).log())) {
-            case FREE, EMPTY ->
-                claims.computeIfAbsent(child.groupId(), id -> child.descent()).equals(child.descent())
-                        ? Stage.CLAIMED
-                        : Stage.TAKEN;
-            case REMOVED, SETTLED -> Stage.BARRED;
-            case TAKEN -> Stage.TAKEN;
+        final boolean isClaimed =
+                !claims.getOrDefault(child.groupId(), child.descent()).equals(child.descent())
+                        || groups.lives().claims().isClaimed(child.groupId());
+        final Request request = new Request.CheckSplit(child.firstMembers(), child.descent());
+        return switch (groups.holdings().rulesOf(child.groupId()).decide(request, Evidence.ofClaim(isClaimed))) {
+            case FOUND -> {
+                renewClaim(child.groupId(), child.descent());
+                yield Stage.CLAIMED;
+            }
+            case REFUSE_TAKEN -> Stage.TAKEN;
+            default -> Stage.BARRED;
         };
     }
 
@@ -112,11 +113,11 @@ final class Children implements SplitHost {
                 .filter(hostId -> hostId != nodeId && !members.contains(hostId));
         return IntStream.concat(IntStream.of(peers.hostsWith(groupId)), holderIds)
                 .distinct()
-                .mapToObj(hostId -> CompletableFuture.completedFuture(new HostCall.AskStanding(groupId))
-                        .thenComposeAsync(
-                                call -> calls.call(hostId, call), groups.loops().get(0))
-                        .thenApply(answer -> Standing.decode(answer).kind())
-                        .handle((kind, error) -> error != null || kind == Kind.SERVING || kind == Kind.UNSURE))
+                .mapToObj(hostId -> Standing.ask(CompletableFuture.completedFuture(new HostCall.AskStanding(groupId))
+                                .thenComposeAsync(
+                                        call -> calls.call(hostId, call),
+                                        groups.loops().get(0)))
+                        .thenApply(answer -> answer.kind() == Kind.SERVING || answer.kind() == Kind.UNSURE))
                 .reduce(
                         CompletableFuture.completedFuture(false),
                         (one, other) -> one.thenCombine(other, Boolean::logicalOr));
@@ -231,16 +232,17 @@ final class Children implements SplitHost {
 
     private CompletableFuture<Void> place(final NewGroup child) {
         final GroupLoop loop = groups.loopOf(child.groupId());
-        final CompletableFuture<Void> nothing = CompletableFuture.completedFuture(null);
-        return switch (child.placeIn(loop.log())) {
-            case FREE -> create(child, loop);
-            case SETTLED -> child.start() == null ? nothing : loop.whenDurable();
-            case EMPTY -> child.start() != null || child.clearsMarkIn(loop.log()) ? adopt(child, loop) : nothing;
-            case REMOVED ->
-                child.start() == null
-                        ? nothing
-                        : refuse(child, "a replica with this id was removed from this host", "join it");
-            case TAKEN ->
+        final Request request = new Request.Split(child.firstMembers(), child.descent(), child.start() != null);
+        return switch (groups.holdings().rulesOf(child.groupId()).decide(request, Evidence.NONE)) {
+            case FOUND, JOIN -> {
+                if (!has(child.groupId())) {
+                    yield create(child, loop);
+                }
+                yield child.start() != null || child.clearsMarkIn(loop.log()) ? adopt(child, loop) : Groups.done();
+            }
+            case NOTHING -> child.start() == null ? Groups.done() : loop.whenDurable();
+            case REFUSE_REMOVED -> refuse(child, "a replica with this id was removed from this host", "join it");
+            default ->
                 refuse(
                         child,
                         "another group has this id",

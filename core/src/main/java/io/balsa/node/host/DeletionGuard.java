@@ -12,8 +12,10 @@ import io.balsa.consensus.membership.Membership;
 import io.balsa.log.ReplicaLog;
 import io.balsa.log.shared.SharedLog;
 import io.balsa.log.state.CommitMark;
+import io.balsa.node.lifecycle.GroupLife;
 import io.balsa.node.placement.PeerCalls;
 import io.balsa.node.replica.Replica;
+import io.balsa.node.replica.peers.ReplacedByRestore;
 import io.balsa.node.status.PublishedStatus.Figure;
 import java.util.List;
 import java.util.Map;
@@ -28,9 +30,9 @@ import java.util.stream.IntStream;
  * needs one of three proofs. The opinion of the caller does not count, and neither does a silence.
  *
  * <pre>
- *   dissolved   another host has the tombstone of a removal from all hosts, for the log of this replica
+ *   ended       another host has the tombstone of an end, for the log of this replica
  *   replaced    a majority of the voters serves without this host, and is ahead of all that this replica could still commit
- *   ended       this replica has never had an entry, no host has one, and a host has deleted its replica
+ *   left over   this replica has never had an entry, no host has one, and a host has deleted its replica
  * </pre>
  *
  * <p>A replica that has failed needs the same proofs, so they use only what its log has stored. A replica whose committed
@@ -60,9 +62,7 @@ record DeletionGuard(int nodeId, Groups groups, PeerCalls calls, Supplier<IntStr
                         .filter(id -> asksAll
                                 || voterIds.contains(id)
                                 || group.loop.router().peerGroups().presence(id, groupId) == Presence.PRESENT)
-                        .mapToObj(id -> calls.call(id, new HostCall.AskStanding(groupId))
-                                .thenApply(Standing::decode)
-                                .exceptionally(error -> Standing.of(Kind.UNSURE))
+                        .mapToObj(id -> Standing.ask(calls.call(id, new HostCall.AskStanding(groupId)))
                                 .thenAccept(answer -> answers.put(id, answer)))
                         .toArray(CompletableFuture<?>[]::new))
                 .thenCompose(none -> groups.remove(groupId, found -> {
@@ -94,7 +94,7 @@ record DeletionGuard(int nodeId, Groups groups, PeerCalls calls, Supplier<IntStr
                     "the replica is kept, because the other hosts have another history: groupId=" + group.id
                             + "; follow docs/operate/failures.md#an-old-copy-of-a-disk");
         }
-        if (!isReplaced(group, answers) && !(hasAskedAll && hasEnded(group, answers))) {
+        if (!isReplaced(group, answers) && !(hasAskedAll && isLeftOver(group, answers))) {
             final Map<Integer, Kind> kinds = new TreeMap<>();
             answers.forEach((id, answer) -> kinds.put(id, answer.kind()));
             throw new IllegalStateException(
@@ -138,7 +138,7 @@ record DeletionGuard(int nodeId, Groups groups, PeerCalls calls, Supplier<IntStr
     }
 
     /** A move leaves such a replica if each host removes its own one meanwhile. Without the loss mark, it could still found its group. */
-    private static boolean hasEnded(final HostedGroup group, final Map<Integer, Standing> answers) {
+    private static boolean isLeftOver(final HostedGroup group, final Map<Integer, Standing> answers) {
         final SharedLog log = group.loop.log();
         final List<Kind> kinds = answers.values().stream()
                 .map(Standing::kind)
@@ -150,13 +150,13 @@ record DeletionGuard(int nodeId, Groups groups, PeerCalls calls, Supplier<IntStr
                 && kinds.stream().allMatch(kind -> kind == Kind.DELETED || kind == Kind.DISSOLVED);
     }
 
-    /** Returns whether the dissolution of a log concerns a replica: it has that origin, or neither an origin nor entries. On its loop. */
-    static boolean isDissolved(final HostedGroup group, final long origin) {
+    /** Returns whether the end of a log concerns a replica: it has that origin, or neither an origin nor entries. On its loop. */
+    static boolean isOfLog(final HostedGroup group, final long origin) {
         return originOf(group) != 0 ? hasOrigin(group, origin) : isEmpty(group.loop.log(), group.id);
     }
 
     private static boolean isEmpty(final SharedLog log, final int groupId) {
-        return !log.contains(groupId) || entriesOf(log, groupId).lastIndex() == 0;
+        return GroupLife.onDisk(log, groupId) != GroupLife.STORED;
     }
 
     private static ReplicaLog entriesOf(final SharedLog log, final int groupId) {
@@ -185,15 +185,14 @@ record DeletionGuard(int nodeId, Groups groups, PeerCalls calls, Supplier<IntStr
 
     private Standing standingIn(final int groupId, final SharedLog log) {
         final HostedGroup group = groups.find(groupId);
-        // A tombstone without a loss mark only says that a restored group runs elsewhere.
-        if (log.isRemoved(groupId) && log.lostIndexOf(groupId) != 0) {
-            return Standing.of(log.isDissolved(groupId) ? Kind.DISSOLVED : Kind.DELETED);
-        }
-        if (isEmpty(log, groupId)) {
-            return Standing.of(Kind.EMPTY);
+        final GroupLife life = GroupLife.onDisk(log, groupId);
+        if (life != GroupLife.STORED) {
+            return Standing.of(
+                    life == GroupLife.ENDED ? Kind.DISSOLVED : life == GroupLife.REMOVED ? Kind.DELETED : Kind.EMPTY);
         }
         if (group == null || !group.isRunning() || !serves(Objects.requireNonNull(group.replica()))) {
-            return Standing.of(Kind.UNSURE);
+            return Standing.of(
+                    Kind.UNSURE, group == null || group.failure() instanceof ReplacedByRestore ? 0 : originOf(group));
         }
         final Replica replica = Objects.requireNonNull(group.replica());
         final Membership members = replica.raft().membership();

@@ -18,10 +18,10 @@ import java.util.function.Supplier;
  * <p>Threading: any thread.
  */
 final class GroupOperations {
-    private record Operation(Supplier<CompletableFuture<Void>> steps, CompletableFuture<Void> done) {}
+    private record Operation<T>(Supplier<CompletableFuture<T>> steps, CompletableFuture<T> done) {}
 
     /** The open operations of each group. The first one is running. */
-    private final Map<Integer, Queue<Operation>> open = new TreeMap<>();
+    private final Map<Integer, Queue<Operation<?>>> open = new TreeMap<>();
 
     private final int nodeId;
     private final IntConsumer onEnd;
@@ -34,13 +34,13 @@ final class GroupOperations {
     }
 
     /** Adds an operation. It begins and ends on the loop. Cancelling the result does not stop it. */
-    synchronized CompletableFuture<Void> add(
-            final int groupId, final Executor loop, final Supplier<CompletableFuture<Void>> steps) {
+    synchronized <T> CompletableFuture<T> add(
+            final int groupId, final Executor loop, final Supplier<CompletableFuture<T>> steps) {
         if (isClosed) {
             return CompletableFuture.failedFuture(new IllegalStateException("the host has stopped: nodeId=" + nodeId));
         }
-        final Operation operation = new Operation(steps, new CompletableFuture<>());
-        final Queue<Operation> queue = open.computeIfAbsent(groupId, id -> new ArrayDeque<>(1));
+        final Operation<T> operation = new Operation<>(steps, new CompletableFuture<>());
+        final Queue<Operation<?>> queue = open.computeIfAbsent(groupId, id -> new ArrayDeque<>(1));
         queue.add(operation);
         if (queue.size() == 1) {
             begin(groupId, loop, operation);
@@ -48,15 +48,15 @@ final class GroupOperations {
         return operation.done();
     }
 
-    private void begin(final int groupId, final Executor loop, final Operation operation) {
-        final CompletableFuture<Void> unused = CompletableFuture.completedFuture(operation.steps())
+    private <T> void begin(final int groupId, final Executor loop, final Operation<T> operation) {
+        final CompletableFuture<T> unused = CompletableFuture.completedFuture(operation.steps())
                 .thenComposeAsync(Supplier::get, loop)
                 .whenCompleteAsync(
-                        (none, error) -> {
+                        (result, error) -> {
                             onEnd.accept(groupId);
                             beginNext(groupId, loop);
                             if (error == null) {
-                                operation.done().complete(null);
+                                operation.done().complete(result);
                             } else {
                                 operation.done().completeExceptionally(causeOf(error));
                             }
@@ -74,7 +74,7 @@ final class GroupOperations {
     }
 
     private synchronized void beginNext(final int groupId, final Executor loop) {
-        final Queue<Operation> queue = Objects.requireNonNull(open.get(groupId));
+        final Queue<Operation<?>> queue = Objects.requireNonNull(open.get(groupId));
         queue.remove();
         if (queue.isEmpty()) {
             open.remove(groupId);
@@ -85,7 +85,7 @@ final class GroupOperations {
 
     /** Fails all open operations, and all later ones. */
     void close() {
-        final List<Operation> left;
+        final List<Operation<?>> left;
         synchronized (this) {
             isClosed = true;
             left = open.values().stream().flatMap(Queue::stream).toList();

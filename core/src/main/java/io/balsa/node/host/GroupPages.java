@@ -76,11 +76,11 @@ record GroupPages(Host host, Groups groups, Readiness readiness, List<Metric> me
         }
         final String lack = readiness.whyNot(waiter);
         final long lost = readiness.lostIds().count();
-        final long count = groups.living().filter(group -> !group.isOutsider()).count() + lost;
+        final long count = groups.all().filter(group -> !group.isOutsider()).count() + lost;
         final long failed =
-                groups.living().filter(group -> group.failure() != null).count();
-        final long leaderless = groups.living().filter(HostedGroup::lacksLeader).count() + lost;
-        final long quarantined = groups.living()
+                groups.all().filter(group -> group.failure() != null).count();
+        final long leaderless = groups.all().filter(HostedGroup::lacksLeader).count() + lost;
+        final long quarantined = groups.all()
                 .filter(group -> group.published.isQuarantined() && !group.lacksLeader())
                 .count();
         final String counts = ": groups=" + count + ", without leader=" + leaderless + ", failed=" + failed

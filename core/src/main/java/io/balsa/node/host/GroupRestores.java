@@ -13,6 +13,8 @@ import io.balsa.log.directory.ReplicaStorage;
 import io.balsa.log.shared.SharedLog;
 import io.balsa.log.state.Origin;
 import io.balsa.log.state.OriginMark;
+import io.balsa.node.lifecycle.Request;
+import io.balsa.node.lifecycle.Ruling;
 import io.balsa.node.replica.Replica;
 import io.balsa.node.restore.ReplicaReplay;
 import io.balsa.node.status.PublishedStatus.Figure;
@@ -40,14 +42,8 @@ record GroupRestores(Groups groups, GroupStarts starts, GroupFolders folders) {
         return groups.loops().get(0).log().identity();
     }
 
-    private <T> CompletableFuture<T> inTurn(final int groupId, final Supplier<CompletableFuture<T>> steps) {
-        final CompletableFuture<T> result = new CompletableFuture<>();
-        return groups.inTurn(groupId, () -> steps.get().thenAccept(result::complete))
-                .thenCompose(none -> result);
-    }
-
     CompletableFuture<RestoreMark> markOf(final int groupId, final int pieceBytes) {
-        return inTurn(groupId, () -> {
+        return groups.inTurn(groupId, () -> {
             final SharedLog log = groups.loopOf(groupId).log();
             final Origin origin = log.originMarkOf(groupId).origin();
             final ReplicaLog entries = log.contains(groupId) ? log.open(groupId).log() : null;
@@ -66,7 +62,7 @@ record GroupRestores(Groups groups, GroupStarts starts, GroupFolders folders) {
 
     /** Returns whether a replica still has all entries since its restore, and none is a command. */
     CompletableFuture<Boolean> lacksCommands(final int groupId) {
-        return inTurn(groupId, () -> {
+        return groups.inTurn(groupId, () -> {
             final SharedLog log = groups.loopOf(groupId).log();
             return CompletableFuture.completedFuture(
                     log.contains(groupId) && lacksCommands(log.open(groupId).log()));
@@ -127,7 +123,7 @@ record GroupRestores(Groups groups, GroupStarts starts, GroupFolders folders) {
 
     CompletableFuture<Void> join(final RestoreCall call) {
         return replace(
-                call, () -> groups.add(call.groupId(), Membership.ofVoters(call.members()), true, call.number()));
+                call, () -> groups.addEmpty(call.groupId(), Membership.ofVoters(call.members()), true, call.number()));
     }
 
     /** Leaves a tombstone with the new origin. So this host can stop an old replica, even if that one reaches no replica of the new log. */
@@ -147,16 +143,21 @@ record GroupRestores(Groups groups, GroupStarts starts, GroupFolders folders) {
     private CompletableFuture<Void> replace(final RestoreCall call, final Supplier<CompletableFuture<Void>> next) {
         final GroupLoop loop = groups.loopOf(call.groupId());
         return groups.inTurn(call.groupId(), () -> {
+            final Request request =
+                    new Request.Restore(call.number(), call.replaces(), call.step() == RestoreCall.Step.START);
+            final Ruling ruling = groups.holdings()
+                    .rulesOf(call.groupId())
+                    .decide(request, groups.lives().claimsOf(call.groupId()));
+            if (ruling == Ruling.NOTHING) {
+                return Groups.done();
+            }
+            if (ruling == Ruling.REFUSE_TAKEN) {
+                throw new IllegalStateException(
+                        "a group has taken the id meanwhile: groupId=" + call.groupId() + "; choose another id");
+            }
             final HostedGroup old = groups.find(call.groupId());
             if (old == null) {
                 return next.get();
-            }
-            if (old.origin() == call.number()) {
-                return CompletableFuture.completedFuture(null);
-            }
-            if (!call.replaces() && loop.log().open(old.id).log().lastIndex() > 0) {
-                throw new IllegalStateException(
-                        "a group has taken the id meanwhile: groupId=" + old.id + "; choose another id");
             }
             if (call.step() != RestoreCall.Step.RETIRE) {
                 groups.checkRoom(loop, old.id);
@@ -168,7 +169,7 @@ record GroupRestores(Groups groups, GroupStarts starts, GroupFolders folders) {
     /** Stops a replica that knows no leader, and lets a task read it. The replica stays stopped, so it acknowledges nothing that the task misses. */
     <T> CompletableFuture<T> whileStopped(
             final int groupId, final Function<ReplicaReplay.Source, CompletableFuture<T>> task) {
-        return inTurn(groupId, () -> {
+        return groups.inTurn(groupId, () -> {
             final HostedGroup group = groups.find(groupId);
             if (group == null || (group.isRunning() && group.published.get(Figure.LEADER_ID) != 0)) {
                 throw new IllegalStateException((group == null ? "the replica is gone" : "the replica knows a leader")

@@ -9,19 +9,14 @@ import io.balsa.log.state.Origin;
 import io.balsa.log.state.OriginMark;
 import io.balsa.monitoring.Callbacks;
 import io.balsa.monitoring.Logs;
-import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeStatus;
 import io.balsa.node.placement.PeerCalls;
-import io.balsa.node.replica.GroupAdmin;
-import io.balsa.node.replica.MoveMark;
 import io.balsa.node.replica.NewGroup;
 import io.balsa.node.replica.Replica;
 import io.balsa.node.replica.StartingState;
-import io.balsa.node.replica.peers.Descent;
 import io.balsa.node.status.PublishedStatus;
 import io.balsa.statemachine.StateMachine;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Objects;
@@ -42,12 +37,12 @@ import org.agrona.collections.Int2IntHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Creates, recovers and removes the groups of a host. Each operation is a chain of steps on three threads. The group's loop uses the log and
+ * Adds, recovers and removes the replicas of a host. Each operation is a chain of steps on three threads. The group's loop uses the log and
  * the replica. The first loop tells the client port. The <em>worker</em> does what may block: it creates, opens and closes state machines.
  *
  * <p>Threading: any thread.
  */
-public final class Groups implements GroupAdmin, AutoCloseable {
+public final class Groups implements AutoCloseable {
     /** The counters that are summed over all groups. */
     enum Total {
         ELECTIONS(replica -> replica.counters().termsLed()),
@@ -76,7 +71,7 @@ public final class Groups implements GroupAdmin, AutoCloseable {
     private final Function<PublishedStatus, NodeStatus> view;
     private final GroupOperations operations;
     private final GroupFolders folders;
-    private final Children children;
+    private final GroupLives lives;
     private final Holdings holdings;
     private final GroupStarts starts;
     /** Completes when the stored groups are open. */
@@ -102,18 +97,18 @@ public final class Groups implements GroupAdmin, AutoCloseable {
         this.loops = loops;
         this.worker = worker;
         this.view = view;
-        final NodeConfig config = host.config();
-        nodeId = config.nodeId();
+        nodeId = host.config().nodeId();
         host.watch(watcherCall, connectionId -> {});
         holdings = new Holdings(host, this, calls, worker);
         operations = new GroupOperations(nodeId, holdings::check);
         folders = new GroupFolders(host.environment().disk(), loops.get(0).log()::directoryOf, worker);
-        children = new Children(this, folders, calls, nodeId);
+        final Children children = new Children(this, folders, calls, nodeId);
+        lives = new GroupLives(host, this, children, calls);
         starts = new GroupStarts(host, loops.get(0).log().identity(), machines, children, this::restartIf);
         for (final GroupLoop loop : loops) {
             final int number = loops.indexOf(loop);
             loop.replicas().onFailure(this::onFailure);
-            loop.router().notices().connect(new NoticeHandler(this, children, config));
+            loop.router().notices().connect(new NoticeHandler(this, children));
             IntStream.concat(
                             IntStream.of(loop.log().groupIds()),
                             IntStream.of(loop.log().removedIds()))
@@ -124,6 +119,14 @@ public final class Groups implements GroupAdmin, AutoCloseable {
 
     Holdings holdings() {
         return holdings;
+    }
+
+    public GroupLives lives() {
+        return lives;
+    }
+
+    static CompletableFuture<Void> done() {
+        return CompletableFuture.completedFuture(null);
     }
 
     boolean isOpen() {
@@ -176,71 +179,8 @@ public final class Groups implements GroupAdmin, AutoCloseable {
         }
     }
 
-    @Override
-    public CompletableFuture<Void> create(final int groupId, final int... memberIds) {
-        return create(groupId, memberIds, holdings.whenInformed());
-    }
-
-    /** @param whenInformed delays a new replica, because only the other hosts can tell that this one has lost it with its disk */
-    CompletableFuture<Void> create(final int groupId, final int[] memberIds, final CompletableFuture<?> whenInformed) {
-        final Membership members = membership(groupId, memberIds);
-        if (!members.contains(nodeId)) {
-            throw new IllegalArgumentException(
-                    "a host can only create a group of which it is a member: groupId=" + groupId + ", nodeId=" + nodeId
-                            + ", " + members + "; to add this host to a running group, use join");
-        }
-        final CompletableFuture<Void> created = inTurn(
-                groupId,
-                () -> listed.containsKey(groupId) || holdings.hasMovedAway(groupId, members)
-                        ? add(groupId, members, false, 0)
-                        : whenInformed.thenComposeAsync(none -> add(groupId, members, false, 0), loopOf(groupId)));
-        // A single voter can commit before the next tick, and the other hosts must know of its group by then.
-        final CompletableFuture<Void> unused = created.thenRunAsync(holdings.inventory()::exchange, loops.get(0));
-        return created;
-    }
-
-    @Override
-    public CompletableFuture<Void> join(final int groupId, final int... firstMemberIds) {
-        return join(groupId, firstMemberIds, 0, false);
-    }
-
-    /**
-     * @param origin number of the origin of the group's log, 0 if unknown. It tells the group from a dissolved one with its id
-     * @param isForMove whether the replica gets a {@link MoveMark} or loses it, even if it exists
-     */
-    CompletableFuture<Void> join(
-            final int groupId, final int[] firstMemberIds, final long origin, final boolean isForMove) {
-        final Membership members = membership(groupId, firstMemberIds);
-        return inTurn(groupId, () -> {
-            if (!listed.containsKey(groupId)) {
-                holdings.checkNotDrained(groupId, nodeId);
-            }
-            final CompletableFuture<Void> added = origin != 0 || listed.containsKey(groupId)
-                    ? add(groupId, members, true, origin)
-                    : holdings.whenInformedOfEnd(groupId)
-                            .thenComposeAsync(none -> add(groupId, members, true, 0), loopOf(groupId));
-            return added.thenComposeAsync(none -> markMove(groupId, isForMove), loopOf(groupId));
-        });
-    }
-
-    /** Like {@link #join}, for a member that was invited. It keeps the mark of a replica that this host has lost. */
-    CompletableFuture<Void> rejoin(final int groupId, final int[] firstMemberIds, final long origin) {
-        final Membership members = membership(groupId, firstMemberIds);
-        return inTurn(groupId, () -> add(groupId, members, true, origin));
-    }
-
-    private CompletableFuture<Void> markMove(final int groupId, final boolean isForMove) {
-        final HostedGroup group = Objects.requireNonNull(listed.get(groupId));
-        if (!isForMove) {
-            group.move.clear();
-            return CompletableFuture.completedFuture(null);
-        }
-        group.move.set();
-        return group.loop.whenDurable();
-    }
-
     /** Runs an operation on the loop of a group, after all earlier ones for that group, and after the stored groups are open. */
-    CompletableFuture<Void> inTurn(final int groupId, final Supplier<CompletableFuture<Void>> steps) {
+    <T> CompletableFuture<T> inTurn(final int groupId, final Supplier<CompletableFuture<T>> steps) {
         final GroupLoop loop = loopOf(groupId);
         return operations.add(
                 groupId, loop, whenOpen.isDone() ? steps : () -> whenOpen.thenComposeAsync(none -> steps.get(), loop));
@@ -250,38 +190,16 @@ public final class Groups implements GroupAdmin, AutoCloseable {
         return operations.isOpen(groupId);
     }
 
-    private static Membership membership(final int groupId, final int[] memberIds) {
-        if (memberIds.length == 0) {
-            throw new IllegalArgumentException(
-                    "a group needs members: groupId=" + groupId + "; name the hosts that create it");
-        }
-        return Membership.ofVoters(memberIds);
-    }
-
-    /** Only inside an operation of the group. */
-    CompletableFuture<Void> add(final int groupId, final Membership members, final boolean isJoin, final long origin) {
-        final HostedGroup known = listed.get(groupId);
-        if (known != null) {
-            checkSame(known, members);
-            return CompletableFuture.completedFuture(null);
-        }
+    /**
+     * Stores and starts a replica without entries. Only inside an operation of the group.
+     *
+     * @param origin number of the origin of the group's log, 0 if unknown. It tells the group from an earlier one with its id
+     */
+    CompletableFuture<Void> addEmpty(
+            final int groupId, final Membership members, final boolean mayHaveVoted, final long origin) {
         final GroupLoop loop = loopOf(groupId);
         final boolean reusesId = loop.log().isDissolved(groupId)
                 || Origin.replaces(origin, loop.log().originOf(groupId));
-        // The inventory still knows the end when the disks with the tombstones have been replaced.
-        if (origin == 0
-                ? reusesId || holdings.inventory().get().hasEnded(groupId)
-                : reusesId && origin == loop.log().originOf(groupId)) {
-            throw new IllegalStateException(
-                    "the group was removed from all hosts: groupId=" + groupId + "; choose another id");
-        }
-        if (!isJoin) {
-            if (holdings.hasMovedAway(groupId, members)) {
-                return CompletableFuture.completedFuture(null);
-            }
-            checkNew(groupId, members);
-        }
-        final boolean mayHaveVoted = isJoin || holdings.isListed(groupId);
         return folders.setAside(groupId)
                 .thenCompose(none -> add(newGroup(groupId, members), null, () -> {
                     final ReplicaStorage storage = loop.log().create(groupId, members.voters());
@@ -308,11 +226,8 @@ public final class Groups implements GroupAdmin, AutoCloseable {
 
     /** Starts a replica again from what its disk has, with a new state machine. The condition is checked after earlier operations. */
     void restartIf(final HostedGroup group, final BooleanSupplier isDue) {
-        final CompletableFuture<Void> unused = inTurn(
-                group.id,
-                () -> find(group.id) == group && isDue.getAsBoolean()
-                        ? restart(group)
-                        : CompletableFuture.completedFuture(null));
+        final CompletableFuture<Void> unused =
+                inTurn(group.id, () -> find(group.id) == group && isDue.getAsBoolean() ? restart(group) : done());
     }
 
     private CompletableFuture<Void> restart(final HostedGroup group) {
@@ -446,42 +361,6 @@ public final class Groups implements GroupAdmin, AutoCloseable {
                 .thenCompose(none -> CompletableFuture.failedFuture(error));
     }
 
-    private static void checkSame(final HostedGroup known, final Membership members) {
-        if (!known.firstMembers().equals(members)) {
-            throw new IllegalStateException("the group exists with other first members: groupId=" + known.id
-                    + ", found=" + Arrays.toString(known.firstMembers().voters()) + ", wanted="
-                    + Arrays.toString(members.voters()) + "; choose another id");
-        }
-        if (known.failure() instanceof HistoryConflict conflict) {
-            throw conflict;
-        }
-        if (known.failure() != null) {
-            throw new IllegalStateException(
-                    "the group exists, but its replica has failed: groupId=" + known.id
-                            + "; restart the host, or remove the group and join it",
-                    known.failure());
-        }
-    }
-
-    private void checkNew(final int groupId, final Membership members) {
-        if (holdings.isRemoved(groupId)) {
-            throw new IllegalStateException("the group was removed from this host: groupId=" + groupId + ", nodeId="
-                    + nodeId + "; choose another id, or use join if the group runs on other hosts");
-        }
-        if (children.isClaimed(groupId)) {
-            throw new IllegalStateException(
-                    "a split is creating a group with this id: groupId=" + groupId + "; choose another id");
-        }
-        if (holdings.inventory().get().holdersOf(groupId).findAny().isEmpty()) {
-            holdings.checkNotDrained(groupId, members.voters());
-        }
-        final int[] knownIds = host.addresses().addressedIds();
-        if (IntStream.of(members.voters()).anyMatch(id -> Arrays.binarySearch(knownIds, id) < 0)) {
-            throw new IllegalStateException("this host has no address for a member: groupId=" + groupId + ", " + members
-                    + ", known hosts=" + Arrays.toString(knownIds) + "; start that host with advertise first");
-        }
-    }
-
     HostedGroup newGroup(final int groupId, final Membership firstMembers) {
         final PublishedStatus published =
                 new PublishedStatus(host.config(), host.environment().clock());
@@ -491,7 +370,6 @@ public final class Groups implements GroupAdmin, AutoCloseable {
         return group;
     }
 
-    @Override
     public CompletableFuture<Void> remove(final int groupId) {
         return remove(groupId, group -> {});
     }
@@ -501,46 +379,10 @@ public final class Groups implements GroupAdmin, AutoCloseable {
         return inTurn(groupId, () -> {
             final HostedGroup group = listed.get(groupId);
             if (group == null) {
-                return CompletableFuture.completedFuture(null);
+                return done();
             }
             check.accept(group);
             return delete(group);
-        });
-    }
-
-    /**
-     * Removes a group for good, also if this host has no replica of it. The host refuses it from now on, and makes every other host that
-     * still has it do the same.
-     *
-     * @param origin number of the origin of the group's log, 0 if it has none
-     */
-    CompletableFuture<Void> dissolve(final int groupId, final long origin) {
-        // A split may have taken the id since the caller's survey.
-        return inTurn(
-                groupId,
-                () -> isOtherChild(groupId, origin)
-                        ? CompletableFuture.completedFuture(null)
-                        : holdings.end(groupId, () -> dissolveNow(groupId, origin)));
-    }
-
-    /** Like {@link #endId}, but spares a later group that has taken the id on other hosts. */
-    public CompletableFuture<Void> end(final int groupId) {
-        return inTurn(
-                groupId, () -> holdings.isOver(groupId) ? CompletableFuture.completedFuture(null) : endNow(groupId));
-    }
-
-    /** Like {@link #dissolve}, for the log of this host's replica or tombstone. Without one, it only records the end. */
-    public CompletableFuture<Void> endId(final int groupId) {
-        return inTurn(groupId, () -> endNow(groupId));
-    }
-
-    private CompletableFuture<Void> endNow(final int groupId) {
-        return holdings.end(groupId, () -> {
-            final long marked = loopOf(groupId).log().originOf(groupId);
-            final HostedGroup group = listed.get(groupId);
-            return group == null && marked == 0
-                    ? CompletableFuture.completedFuture(null)
-                    : dissolveNow(groupId, group != null && marked == 0 ? group.origin() : marked);
         });
     }
 
@@ -549,19 +391,19 @@ public final class Groups implements GroupAdmin, AutoCloseable {
         return holdings.inventory().get().groupIds().toArray();
     }
 
-    private boolean isOtherChild(final int groupId, final long origin) {
-        final Origin own = loopOf(groupId).log().originMarkOf(groupId).origin();
-        return own.number() != origin && Descent.of(own) != null;
-    }
-
-    /** Only inside an operation of the group. */
-    CompletableFuture<Void> dissolveNow(final int groupId, final long origin) {
+    /**
+     * Deletes the replica, if there is one, and leaves the tombstone that makes every other host do the same. Only inside an operation.
+     *
+     * @param origin number of the origin of the group's log, 0 for that of this host's replica or tombstone
+     */
+    CompletableFuture<Void> bury(final int groupId, final long origin) {
         final GroupLoop loop = loopOf(groupId);
         final HostedGroup group = listed.get(groupId);
-        return (group == null ? CompletableFuture.<Void>completedFuture(null) : delete(group))
+        final long ended = origin == 0 && group != null && loop.log().originOf(groupId) == 0 ? group.origin() : origin;
+        return (group == null ? done() : delete(group))
                 .thenComposeAsync(
                         none -> {
-                            loop.log().dissolve(groupId, origin);
+                            loop.log().dissolve(groupId, ended);
                             loop.router().onAbsent(groupId);
                             return loop.whenDurable();
                         },
@@ -570,7 +412,7 @@ public final class Groups implements GroupAdmin, AutoCloseable {
 
     /** Only inside an operation of the group. */
     CompletableFuture<Void> delete(final HostedGroup group) {
-        return withdraw(group, group.loop.stop(group)).thenCompose(none -> bury(group));
+        return withdraw(group, group.loop.stop(group)).thenCompose(none -> erase(group));
     }
 
     /** Sends the clients of a stopped replica away, and waits until the other threads have released it. */
@@ -580,7 +422,7 @@ public final class Groups implements GroupAdmin, AutoCloseable {
     }
 
     /** Writes the tombstone. Only then may the state go: after a crash, the group would otherwise come back without it. */
-    private CompletableFuture<Void> bury(final HostedGroup group) {
+    private CompletableFuture<Void> erase(final HostedGroup group) {
         final CompletableFuture<Void> deleted = new CompletableFuture<>();
         final CompletableFuture<Void> closed = CompletableFuture.runAsync(() -> unclosedRemovals++, worker)
                 .thenComposeAsync(
@@ -663,7 +505,6 @@ public final class Groups implements GroupAdmin, AutoCloseable {
         });
     }
 
-    @Override
     public int[] groups() {
         return listed.keySet().stream().mapToInt(Integer::intValue).toArray();
     }
@@ -687,13 +528,8 @@ public final class Groups implements GroupAdmin, AutoCloseable {
         return listed.values().stream();
     }
 
-    /** Returns the groups that count for probes and alerts. */
-    Stream<HostedGroup> living() {
-        return all().filter(group -> !group.hasEnded);
-    }
-
     Stream<Replica> running() {
-        return living().filter(HostedGroup::isRunning).map(HostedGroup::replica).filter(Objects::nonNull);
+        return all().filter(HostedGroup::isRunning).map(HostedGroup::replica).filter(Objects::nonNull);
     }
 
     /** Returns a sum that includes the removed groups, so that it never falls. */
@@ -708,6 +544,7 @@ public final class Groups implements GroupAdmin, AutoCloseable {
     /** Fails the open operations, because a loop has ended. */
     void onLoopEnded() {
         operations.close();
+        lives.claims().close();
         whenOpen.completeExceptionally(
                 new IllegalStateException("the host has stopped while it started: nodeId=" + nodeId));
     }

@@ -5,6 +5,9 @@ import io.balsa.consensus.FoundingProof;
 import io.balsa.consensus.FoundingProof.Verdict;
 import io.balsa.consensus.membership.Membership;
 import io.balsa.log.shared.SharedLog;
+import io.balsa.node.lifecycle.GroupLife;
+import io.balsa.node.lifecycle.Holding;
+import io.balsa.node.lifecycle.LifeRules;
 import io.balsa.node.placement.InventoryExchange;
 import io.balsa.node.placement.InventoryFile;
 import io.balsa.node.placement.PeerCalls;
@@ -41,9 +44,6 @@ final class Holdings {
     private final Groups groups;
     private final InventoryExchange inventory;
     private final Founding founding;
-    private final int[] firstHostIds;
-    private final CompletableFuture<Void> whenProven = new CompletableFuture<>();
-    private CompletableFuture<Void> reading = CompletableFuture.completedFuture(null);
 
     Holdings(final Host host, final Groups groups, final PeerCalls calls, final Executor worker) {
         nodeId = host.config().nodeId();
@@ -58,83 +58,50 @@ final class Holdings {
                 host.addresses()::addressedIds,
                 this::review);
         founding = host.founding();
-        firstHostIds = host.config().firstMembers();
-        final CompletableFuture<Void> unused = inventory.whenInformed().thenRun(this::checkFounding);
     }
 
     InventoryExchange inventory() {
         return inventory;
     }
 
-    /** Completes when this host knows whether it has lost replicas: from a host that knows the groups, or because the cluster is new. */
-    CompletableFuture<Void> whenInformed() {
-        return inventory.whenInformed().thenCompose(none -> {
-            if (inventory.missesCluster()) {
-                throw new IllegalStateException(
-                        "the host has no data, and reaches no host that knows the groups: nodeId=" + nodeId
-                                + ", cluster.exists=1; start the other hosts, and try again. For a new cluster, remove the setting");
-            }
-            return whenProven;
-        });
+    /** Returns the rules for a group, with what this host knows now. Only on the loop of the group. */
+    LifeRules rulesOf(final int groupId) {
+        final SharedLog log = groups.loopOf(groupId).log();
+        final GroupLife onDisk = GroupLife.onDisk(log, groupId);
+        final HostedGroup group = groups.find(groupId);
+        final Inventory known = inventory.get();
+        final Holding own = new Holding(
+                onDisk.with(known, nodeId, groupId),
+                log.originMarkOf(groupId),
+                onDisk == GroupLife.UNKNOWN ? 0 : log.lostIndexOf(groupId),
+                group == null ? Membership.NONE : group.firstMembers());
+        return new LifeRules(nodeId, groupId, own, known);
     }
 
-    /** For a caller that has asked all running hosts itself. Fails instead of waiting for the beginning of the cluster. */
-    CompletableFuture<Void> whenBegun() {
-        return whenProven.isDone()
-                ? whenProven
-                : inventory
-                        .whenInformed()
-                        .thenComposeAsync(
-                                none -> {
-                                    checkFounding();
-                                    final String reason = founding.status().reason();
-                                    return reason.isEmpty()
-                                            ? whenProven
-                                            : CompletableFuture.failedFuture(new IllegalStateException(reason));
-                                },
-                                groups.loops().get(0));
-    }
-
-    /** Only on the first loop, or before it runs. */
-    private void checkFounding() {
-        if (!inventory.current().isEmpty()) {
+    /** Returns and shows whether the cluster has begun. Only on the first loop, or before it runs. */
+    Verdict checkFounding() {
+        final boolean hasGroups = !inventory.current().isEmpty();
+        final boolean hasBegun = hasGroups || inventory.isComplete();
+        final List<Integer> silentIds = hasBegun ? List.of() : inventory.silentIds();
+        final Verdict verdict = hasBegun
+                ? Verdict.PROVEN
+                : FoundingProof.judge(inventory.missesCluster(), !silentIds.isEmpty(), founding.lacksOrder());
+        if (hasGroups) {
             founding.onFounded();
-            if (!whenProven.isDone() && reading.isDone()) {
-                // The first rows may be only the news of one host, without those of this host's lost replicas.
-                reading = inventory.readAll().thenRun(() -> whenProven.complete(null));
-            }
-        } else if (!whenProven.isDone()) {
-            final List<Integer> silentIds = IntStream.of(firstHostIds)
-                    .filter(id -> !inventory.hasRead(id))
-                    .boxed()
-                    .toList();
-            final Verdict verdict =
-                    FoundingProof.judge(inventory.missesCluster(), !silentIds.isEmpty(), founding.lacksOrder());
+        } else {
             founding.onVerdict(verdict, silentIds);
-            if (verdict == Verdict.PROVEN) {
-                whenProven.complete(null);
-            }
         }
-    }
-
-    /** Completes when this host knows whether a group has ended, as far as it can. A split may just have used an ended id again. */
-    CompletableFuture<Void> whenInformedOfEnd(final int groupId) {
-        return inventory
-                .whenInformed()
-                .thenCompose(none -> inventory.get().hasEnded(groupId)
-                        ? CompletableFuture.completedFuture(groupId)
-                                .thenComposeAsync(
-                                        inventory::refresh, groups.loops().get(0))
-                        : CompletableFuture.completedFuture(null));
+        if (verdict == Verdict.PROVEN) {
+            inventory.checkComplete();
+        }
+        return verdict;
     }
 
     /** Called when the stored groups are listed, before the loops run. */
     void checkAll() {
         IntStream.concat(IntStream.of(groups.groups()), inventory.get().groupsOf(nodeId))
                 .forEach(this::check);
-        if (!inventory.current().isEmpty()) {
-            whenProven.complete(null);
-        }
+
         checkFounding();
     }
 
@@ -157,10 +124,7 @@ final class Holdings {
     private void check(final HostedGroup group) {
         final Inventory known = inventory.get();
         final int end = known.endOf(group.id);
-        group.hasEnded = group.isDissolved || (end > group.outlivedEnd && known.hasEnded(group.id));
-        if (group.isDissolved) {
-            inventory.onReplica(group.id, false);
-        } else if (group.hasEnded) {
+        if (end > group.outlivedEnd && known.hasEnded(group.id)) {
             doubts.add(new Doubt(group.id, end, clock.nanoTime()));
         } else {
             group.outlivedEnd = end;
@@ -204,14 +168,6 @@ final class Holdings {
                 .thenCompose(none -> inventory.whenDurable().exceptionally(error -> null));
     }
 
-    /** Returns whether this host's group has already ended, or a restore on other hosts has replaced it. Only on the loop of the group. */
-    boolean isOver(final int groupId) {
-        final SharedLog log = groups.loopOf(groupId).log();
-        return log.isDissolved(groupId)
-                ? inventory.get().endOf(groupId) > 0
-                : log.isRemoved(groupId) && log.lostIndexOf(groupId) == 0;
-    }
-
     private void checkMove(final HostedGroup group) {
         final boolean hasRow = inventory.get().isForMove(nodeId, group.id);
         if (hasRow) {
@@ -247,16 +203,5 @@ final class Holdings {
 
     boolean isListed(final int groupId) {
         return inventory.get().holds(nodeId, groupId);
-    }
-
-    /** Returns whether this host has given up its replica, perhaps on an earlier disk. Only on the loop of the group. */
-    boolean isRemoved(final int groupId) {
-        return groups.loopOf(groupId).log().isRemoved(groupId)
-                || inventory.get().hasReleased(nodeId, groupId);
-    }
-
-    /** Returns whether another host has taken the place of this first member. Only on the loop of the group. */
-    boolean hasMovedAway(final int groupId, final Membership firstMembers) {
-        return isRemoved(groupId) && inventory.get().holdersOf(groupId).anyMatch(id -> !firstMembers.contains(id));
     }
 }

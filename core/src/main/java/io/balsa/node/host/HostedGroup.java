@@ -39,10 +39,6 @@ public final class HostedGroup {
     Set<Long> refusedSplits = Set.of();
     /** The last end of this id that does not concern this replica; see {@link Holdings}. Only for the group's loop. */
     int outlivedEnd;
-    /** Whether another host has proven the end, but may not delete this replica. Only for the group's loop. */
-    boolean isDissolved;
-    /** Whether the replica only waits for its deletion, and so counts for no signal. */
-    volatile boolean hasEnded;
 
     private final Membership firstMembers;
     private final NodeStatus status;

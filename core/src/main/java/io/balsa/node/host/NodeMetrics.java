@@ -107,7 +107,7 @@ public final class NodeMetrics {
         gauge(
                 "balsa_groups_failed",
                 "Groups whose replica has stopped after an error. The event log says why.",
-                () -> groups.living().filter(group -> group.failure() != null).count());
+                () -> groups.all().filter(group -> group.failure() != null).count());
         gauge(
                 "balsa_groups_awake",
                 "Groups that do not rest, and so use processor time.",
@@ -143,13 +143,13 @@ public final class NodeMetrics {
         gauge(
                 "balsa_groups_without_leader",
                 "Groups of which this host is a member, but knows no leader. Includes those whose replicas have all stopped.",
-                () -> groups.living()
+                () -> groups.all()
                         .filter(group -> group.lacksLeader() || group.hasStoppedEverywhere())
                         .count());
         gauge(
                 "balsa_groups_lacking_voter",
                 "Groups that this host leads, and of which a voter is stopped, missing or silent.",
-                () -> groups.living()
+                () -> groups.all()
                         .filter(group -> group.status().role() == Role.LEADER
                                 && group.failure() == null
                                 && group.lacksVoter(host.config().nodeId()))
@@ -160,7 +160,7 @@ public final class NodeMetrics {
                 groups,
                 replica -> replica.status().failsWrites());
         final Supplier<Stream<Impairment>> impairments =
-                () -> groups.living().flatMap(group -> Stream.ofNullable(group.impairment()));
+                () -> groups.all().flatMap(group -> Stream.ofNullable(group.impairment()));
         gauge(
                 "balsa_groups_impaired",
                 "Replicas on this host that cannot serve; the status names the causes.",

@@ -3,44 +3,21 @@ package io.balsa.node.host;
 import io.balsa.log.shared.SharedLog;
 import io.balsa.log.state.Origin;
 import io.balsa.log.state.OriginMark;
-import io.balsa.node.NodeConfig;
-import io.balsa.node.NodeSetting;
-import io.balsa.node.events.NodeEvents;
 import io.balsa.node.replica.peers.GroupNotices;
 import io.balsa.node.replica.peers.Invitation;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 
 /** Connects the {@link GroupNotices} of other hosts with the groups of this one. Threading: the loop of each group. */
-record NoticeHandler(Groups groups, Children children, NodeConfig config) implements GroupNotices.Handler {
+record NoticeHandler(Groups groups, Children children) implements GroupNotices.Handler {
     @Override
     public void onInvitation(final Invitation invitation) {
-        final int groupId = invitation.groupId();
+
         if (!invitation.lineage().isEmpty()) {
             children.onInvitation(invitation);
-        } else if (isOpenToOthers()
-                && groups.find(groupId) == null
-                && !groups.isChanging(groupId)
-                && !hasRemoved(invitation)
-                && groups.takesGroups()) {
-            // The sender repeats the invitation if this fails.
-            final CompletableFuture<Void> unused =
-                    groups.rejoin(groupId, invitation.firstMembers().voters(), invitation.origin());
+        } else {
+            groups.lives().onInvitation(invitation.groupId(), invitation.firstMembers(), invitation.origin());
         }
-    }
-
-    /** The tombstone of a group says nothing about one that was restored in its place. One without a loss mark records no removal. */
-    private boolean hasRemoved(final Invitation invitation) {
-        final SharedLog log = groups.loopOf(invitation.groupId()).log();
-        return log.isRemoved(invitation.groupId())
-                && (log.lostIndexOf(invitation.groupId()) != 0
-                        || log.originOf(invitation.groupId()) != invitation.origin())
-                && !Origin.replaces(invitation.origin(), log.originOf(invitation.groupId()));
-    }
-
-    /** Without these settings, only the host's own process and its splits may add or remove a replica. */
-    private boolean isOpenToOthers() {
-        return !config.adminUsers().isEmpty() || config.isOn(NodeSetting.PLACEMENT);
     }
 
     @Override
@@ -66,20 +43,7 @@ record NoticeHandler(Groups groups, Children children, NodeConfig config) implem
     @Override
     public void onDissolved(final int groupId, final long origin) {
         if (groupId >= 0 && (groups.find(groupId) != null || groups.isChanging(groupId))) {
-            final CompletableFuture<Void> unused = groups.inTurn(groupId, () -> {
-                final HostedGroup group = groups.find(groupId);
-                if (group == null || !DeletionGuard.isDissolved(group, origin)) {
-                    return CompletableFuture.completedFuture(null);
-                }
-                if (!isOpenToOthers()) {
-                    // An empty replica without an origin may still join a later group with this id.
-                    group.isDissolved = group.origin() != 0;
-                    return CompletableFuture.completedFuture(null);
-                }
-                groups.loopOf(groupId).events().enter(groupId);
-                NodeEvents.dissolved(config.nodeId());
-                return groups.dissolveNow(groupId, origin);
-            });
+            final CompletableFuture<Void> unused = groups.lives().onEnded(groupId, origin);
         }
     }
 

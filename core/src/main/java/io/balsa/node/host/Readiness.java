@@ -203,7 +203,7 @@ final class Readiness {
         if (group != null && group.isRunning() && NodePages.hasCaughtUp(config, group.published)) {
             return false;
         }
-        if (group != null ? group.hasEnded : inventory.get().hasEnded(groupId)) {
+        if (inventory.get().hasEnded(groupId)) {
             return false;
         }
         final Place place = told == null && group != null && group.published.get(Figure.LEADER_ID) != 0

@@ -14,7 +14,7 @@ import org.agrona.CloseHelper;
  * This host's copy of the {@link Inventory}, and the {@link CopiedFile} {@code inventory} in its data directory.
  *
  * <pre>
- *   | version 1 | rows |
+ *   | version 1 | rows | 1 byte while the copy is not complete |
  * </pre>
  *
  * <p>Threading: the first loop. The worker writes the file, and any thread may call {@link #get}.
@@ -28,6 +28,8 @@ public final class InventoryFile implements AutoCloseable {
     private final Executor worker;
     private volatile Inventory current;
     private volatile Inventory stored;
+    private volatile boolean isComplete;
+    private volatile boolean isStoredComplete;
     private CompletableFuture<Void> written = CompletableFuture.completedFuture(null);
     private long busyAtNs;
 
@@ -40,10 +42,20 @@ public final class InventoryFile implements AutoCloseable {
                 ? Inventory.EMPTY.merge(Inventory.decode(Arrays.copyOfRange(bytes, 1, bytes.length)))
                 : Inventory.EMPTY;
         current = stored;
+        isStoredComplete = bytes.length % Inventory.ROW_BYTES == 1 && bytes[0] == VERSION;
+        isComplete = isStoredComplete;
     }
 
     Inventory get() {
         return current;
+    }
+
+    boolean isComplete() {
+        return isComplete;
+    }
+
+    void onComplete() {
+        isComplete = true;
     }
 
     void set(final Inventory next) {
@@ -54,7 +66,7 @@ public final class InventoryFile implements AutoCloseable {
     void tick(final long nowNs) {
         if (!written.isDone()) {
             busyAtNs = nowNs;
-        } else if (current != stored && Math.abs(nowNs - busyAtNs) >= PAUSE_NS) {
+        } else if ((current != stored || isComplete != isStoredComplete) && Math.abs(nowNs - busyAtNs) >= PAUSE_NS) {
             busyAtNs = nowNs;
             written = whenDurable();
         }
@@ -65,12 +77,17 @@ public final class InventoryFile implements AutoCloseable {
     }
 
     private void write() {
+        // The flag is read first, so that it never covers older rows.
+        final boolean isWhole = isComplete;
         final Inventory next = current;
-        if (next != stored) {
+        if (next != stored || isWhole != isStoredComplete) {
             final byte[] rows = next.encode();
-            file.write(
-                    ByteBuffer.allocate(1 + rows.length).put(VERSION).put(rows).array());
+            file.write(ByteBuffer.allocate(1 + rows.length + (isWhole ? 0 : 1))
+                    .put(VERSION)
+                    .put(rows)
+                    .array());
             stored = next;
+            isStoredComplete = isWhole;
         }
     }
 

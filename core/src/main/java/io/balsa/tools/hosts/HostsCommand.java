@@ -27,7 +27,11 @@ import picocli.CommandLine.Parameters;
         name = "hosts",
         synopsisSubcommandLabel = "COMMAND",
         description = "Administer hosts with many groups: list, create and remove groups, balance and drain.",
-        footer = {"", "A host accepts changes only from the users in its setting admin.users."})
+        footer = {
+            "",
+            "A host accepts changes only from the users in its setting admin.users.",
+            "Without that setting and without TLS, every client may create groups."
+        })
 public final class HostsCommand {
     private static final String GROUPS = "A group, or a range such as 1-1000.";
     private static final Pattern RANGE = Pattern.compile("(\\d{1,10})(?:-(\\d{1,10}))?");

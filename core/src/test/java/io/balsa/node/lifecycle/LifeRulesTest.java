@@ -1,0 +1,82 @@
+package io.balsa.node.lifecycle;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.balsa.client.hosts.Inventory;
+import io.balsa.consensus.FoundingProof.Verdict;
+import io.balsa.consensus.membership.Membership;
+import io.balsa.log.state.OriginMark;
+import io.balsa.node.replica.peers.Descent;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class LifeRulesTest {
+    private static final Membership MEMBERS = Membership.ofVoters(1, 2, 3);
+    private static final LifeRules NEW_ID =
+            new LifeRules(1, 7, new Holding(GroupLife.UNKNOWN, OriginMark.NONE, 0, Membership.NONE), Inventory.EMPTY);
+
+    @Test
+    void shouldKeepOneGroupForEachId() {
+        final Set<String> seen = new TreeSet<>();
+        for (int seed = 1; seed <= 400; seed++) {
+            final ModelCluster cluster = new ModelCluster(new Random(seed), seen);
+            try {
+                for (int step = 0; step < 60; step++) {
+                    cluster.step();
+                }
+            } catch (final AssertionError e) {
+                throw new AssertionError("seed " + seed + ":\n" + String.join("\n", cluster.history), e);
+            }
+        }
+
+        assertThat(seen)
+                .contains(
+                        "Create FOUND",
+                        "Create JOIN",
+                        "Create NOTHING",
+                        "Create WAIT",
+                        "Create REFUSE_TAKEN",
+                        "Create REFUSE_ENDED",
+                        "CheckSplit FOUND",
+                        "CheckSplit REFUSE_TAKEN",
+                        "Split NOTHING",
+                        "Join JOIN",
+                        "Join REFUSE_ENDED",
+                        "Invite JOIN",
+                        "Restore FOUND");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "PROVEN, 3, 2, 2, FOUND",
+        "PROVEN, 3, 3, 0, FOUND",
+        "PROVEN, 4, 3, 2, FOUND",
+        "PROVEN, 3, 1, 1, WAIT",
+        "PROVEN, 4, 2, 2, WAIT",
+        "PROVEN, 3, 2, 1, WAIT",
+        "MEMBERS_SILENT, 3, 2, 2, WAIT",
+        "ORDER_MISSING, 1, 1, 0, WAIT",
+        "CLUSTER_EXISTS, 3, 3, 0, REFUSE_NO_DATA"
+    })
+    void shouldFoundOnlyWithProof(
+            final Verdict cluster, final int hosts, final int answers, final int witnesses, final Ruling ruling) {
+        final Evidence evidence = new Evidence(Sighting.NONE, LifeRules.prove(cluster, hosts, answers, witnesses));
+
+        assertThat(NEW_ID.decide(new Request.Create(MEMBERS), evidence)).isEqualTo(ruling);
+    }
+
+    @Test
+    void shouldRefuseAnIdThatIsClaimed() {
+        final Evidence claimed = new Evidence(Sighting.CLAIMED, Verdict.PROVEN);
+
+        assertThat(Set.of(
+                        new Request.Create(MEMBERS),
+                        new Request.CheckSplit(MEMBERS, new Descent(0, 9)),
+                        new Request.Restore(5, false, true)))
+                .allMatch(request -> NEW_ID.decide(request, claimed) == Ruling.REFUSE_TAKEN);
+    }
+}
