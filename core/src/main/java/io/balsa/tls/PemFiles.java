@@ -19,6 +19,8 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.BinaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
@@ -114,8 +116,8 @@ record PemFiles(Path certificate, Path key, Path authorities) {
     }
 
     /**
-     * Returns when the first certificate on the way to an authority expires. Of several authorities that fit, the last one counts. If none
-     * fits, they are only for clients, and all of them count in this way.
+     * Returns when the first certificate or authority expires. Any authority may have issued the certificates of
+     * clients, so each counts. An authority that was issued again with the same key counts with its last date.
      */
     Instant expiry(final Content content) {
         final List<X509Certificate> trusted = Stream.of(
@@ -123,15 +125,17 @@ record PemFiles(Path certificate, Path key, Path authorities) {
                 .map(X509Certificate.class::cast)
                 .toList();
         final List<X509Certificate> way = new ArrayList<>();
-        List<X509Certificate> issuers = List.of();
-        final Certificate[] chain = identity(content).chain();
-        for (int i = 0; i < chain.length && issuers.isEmpty(); i++) {
-            final X509Certificate issued = (X509Certificate) chain[i];
+        for (final Certificate each : identity(content).chain()) {
+            final X509Certificate issued = (X509Certificate) each;
             way.add(issued);
-            issuers = trusted.stream().filter(each -> hasIssued(each, issued)).toList();
+            if (trusted.stream().anyMatch(authority -> hasIssued(authority, issued))) {
+                break;
+            }
         }
         final Comparator<X509Certificate> byEnd = Comparator.comparing(X509Certificate::getNotAfter);
-        way.add(Collections.max(issuers.isEmpty() ? trusted : issuers, byEnd));
+        way.addAll(trusted.stream()
+                .collect(Collectors.toMap(X509Certificate::getPublicKey, each -> each, BinaryOperator.maxBy(byEnd)))
+                .values());
         return Collections.min(way, byEnd).getNotAfter().toInstant();
     }
 

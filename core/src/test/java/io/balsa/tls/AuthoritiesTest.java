@@ -10,6 +10,7 @@ import io.balsa.tools.TestAuthority;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
@@ -91,6 +92,19 @@ class AuthoritiesTest {
         assertThat(Duration.ofSeconds(tls.expirySeconds() - first).toDays())
                 .as("the authority ends first")
                 .isBetween(3643L, 3646L);
+    }
+
+    @Test
+    void shouldReportTheExpiryOfAnAuthorityThatIsOnlyForClients() throws IOException {
+        final TestAuthority authority = new TestAuthority(folder);
+        authority.issue(TlsMode.REQUIRED, "own", "-validity", "400");
+        final long clientsEnd = authority.issue(TlsMode.REQUIRED, "clients", "-ext", "bc:c", "-validity", "5").expirySeconds();
+        Files.writeString(authority.authorities(), Files.readString(folder.resolve("clients.pem")), StandardOpenOption.APPEND);
+
+        final PemContexts contexts = new PemContexts(
+                new PemFiles(folder.resolve("own.pem"), folder.resolve("own.key"), authority.authorities()));
+
+        assertThat(TlsConfig.expirySeconds(contexts)).isEqualTo(clientsEnd);
     }
 
     @Test
