@@ -37,31 +37,37 @@ final class KvChangeReader {
 
     /** @throws KvException with {@link KvStatus#COMPACTED} if the store no longer has all changes since the revision */
     KvChanges read(final KvRange range, final long fromRevision, final boolean withPrevious) {
-        return read(range, fromRevision, withPrevious, false);
+        final KvChanges part = readTruncated(List.of(range), fromRevision, withPrevious, false);
+        return new KvChanges(
+                part.revision(), part.nextRevision(), 0, part.changes().stream().map(this::complete).toList());
     }
 
-    /** @param withCompacted whether to also return changes that are compacted, but that the node has not deleted yet */
-    KvChanges read(
-            final KvRange range, final long fromRevision, final boolean withPrevious, final boolean withCompacted) {
+    /**
+     * Reads whole revisions, but leaves long values to {@link #complete}.
+     *
+     * @param ranges ascending ranges that do not overlap
+     * @param withCompacted whether to also return changes that are compacted, but that the node has not deleted yet
+     */
+    KvChanges readTruncated(
+            final List<KvRange> ranges, final long fromRevision, final boolean withPrevious, final boolean withCompacted) {
         final int flags = withPrevious ? KvItemLayout.WITH_PREVIOUS : 0;
-        KvChanges part = part(range, fromRevision, 0, withCompacted ? flags | KvItemLayout.WITH_COMPACTED : flags);
+        KvChanges part = part(ranges, fromRevision, 0, withCompacted ? flags | KvItemLayout.WITH_COMPACTED : flags);
         final List<KvChange> changes = new ArrayList<>();
         long previousBytes = 0;
         while (true) {
             for (final KvChange change : part.changes()) {
-                final KvChange whole = complete(change);
-                final KvRecord previous = whole.previous();
-                previousBytes += previous == null ? 0 : previous.value().length;
-                changes.add(whole);
+                final KvRecord previous = change.previous();
+                previousBytes += previous == null ? 0 : previous.valueLength();
+                changes.add(change);
             }
             if (part.skipped() == 0) {
                 return new KvChanges(part.revision(), part.nextRevision(), 0, changes);
             }
             final long unfinished = part.nextRevision();
             if (previousBytes > mostPreviousBytes) {
-                return readWithoutPrevious(range, fromRevision, unfinished);
+                return readWithoutPrevious(ranges, fromRevision, unfinished);
             }
-            part = part(range, unfinished, part.skipped(), flags | KvItemLayout.WITH_COMPACTED);
+            part = part(ranges, unfinished, part.skipped(), flags | KvItemLayout.WITH_COMPACTED);
             if (part.revision() < unfinished) {
                 // This response came from another node, which has not applied the unfinished revision yet. Never return
                 // an incomplete revision: the caller must read again from fromRevision.
@@ -70,16 +76,16 @@ final class KvChangeReader {
         }
     }
 
-    private KvChanges part(final KvRange range, final long fromRevision, final long skipped, final int flags) {
-        return KvChanges.decode(queries.apply(KvChanges.query(range, fromRevision, skipped, flags)));
+    private KvChanges part(final List<KvRange> ranges, final long fromRevision, final long skipped, final int flags) {
+        return KvChanges.decode(queries.apply(KvChanges.query(ranges, fromRevision, skipped, flags)));
     }
 
     /**
      * Reads the changes up to {@code lastRevision}, without the records that these changes replaced. Later reads include such records
      * again.
      */
-    private KvChanges readWithoutPrevious(final KvRange range, final long fromRevision, final long lastRevision) {
-        final KvChanges found = read(range, fromRevision, false, true);
+    private KvChanges readWithoutPrevious(final List<KvRange> ranges, final long fromRevision, final long lastRevision) {
+        final KvChanges found = readTruncated(ranges, fromRevision, false, true);
         return new KvChanges(
                 found.revision(),
                 Math.min(found.nextRevision(), lastRevision + 1),
@@ -89,7 +95,12 @@ final class KvChangeReader {
                         .toList());
     }
 
-    private KvChange complete(final KvChange change) {
+    /**
+     * Returns a change with its whole values.
+     *
+     * @throws KvException with {@link KvStatus#COMPACTED} if the store no longer has the new value
+     */
+    KvChange complete(final KvChange change) {
         final KvRecord record = whole(change.record(), change.revision());
         final KvRecord previous = change.previous();
         return new KvChange(

@@ -2,6 +2,9 @@ package io.balsa.kv;
 
 import io.balsa.monitoring.Callbacks;
 import io.balsa.monitoring.Logs;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -82,8 +85,48 @@ public final class KvWatch implements AutoCloseable {
         return withPrevious;
     }
 
+    /** Returns whether the watcher would accept changes now. If not, the watch is paused. */
+    boolean askIfReady() {
+        isPaused = isClosed || !ask(KvWatcher::isReady);
+        return !isPaused;
+    }
+
+    /**
+     * Delivers the changes that the watcher has not received yet, and advances the watch. Pauses the watch if the watcher refuses them.
+     *
+     * @param changes all changes of the range in a batch that starts at the position of this watch, or earlier
+     */
+    void offer(final List<KvChange> changes, final KvWatchFeed.Batch batch) {
+        int first = 0;
+        while (first < changes.size() && changes.get(first).revision() < nextRevision) {
+            first++;
+        }
+        if (first < changes.size() && !isClosed) {
+            final List<KvChange> missing = Collections.unmodifiableList(changes.subList(first, changes.size()));
+            if (!batch.lost().isEmpty()) {
+                missing.stream().map(batch.lost()::get).filter(Objects::nonNull).findFirst().ifPresent(this::endAsCompacted);
+            }
+            if (isClosed || !ask(receiver -> receiver.onChanges(missing, batch.nextRevision() - 1))) {
+                isPaused = true;
+                nextRevision(missing.getFirst().revision());
+                return;
+            }
+        }
+        nextRevision(Math.max(nextRevision, batch.nextRevision()));
+    }
+
+    void endAsCompacted(final long oldestRevision) {
+        if (!isClosed) {
+            close();
+            ask(receiver -> {
+                receiver.onCompacted(oldestRevision);
+                return true;
+            });
+        }
+    }
+
     /** Calls the watcher and returns its answer. If the watcher throws, only this watch ends, and the answer is false. */
-    boolean ask(final Predicate<KvWatcher> call) {
+    private boolean ask(final Predicate<KvWatcher> call) {
         try {
             return call.test(watcher);
         } catch (final Throwable e) {
@@ -113,10 +156,6 @@ public final class KvWatch implements AutoCloseable {
 
     boolean isClosed() {
         return isClosed;
-    }
-
-    void end() {
-        isClosed = true;
     }
 
     long nextRevision() {

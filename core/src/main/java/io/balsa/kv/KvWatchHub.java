@@ -1,25 +1,24 @@
 package io.balsa.kv;
 
-import io.balsa.kv.protocol.KvChanges;
 import io.balsa.kv.protocol.KvRequestLayout;
 import io.balsa.monitoring.Logs;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * Delivers the changes of the store to many watchers.
  *
  * <pre>
- *   new changes, read once ---> KvWatchIndex ---> all watchers that are up to date
- *   older changes, read for each position ---> watchers that are behind, until they are up to date
+ *   new changes, read once -----------> the watchers that are up to date
+ *   recent changes, in one pass ------> watchers that have just started, or were busy for a moment
+ *   older changes, in one pass -------> watchers that are far behind
  * </pre>
  *
  * <p>For each watcher, the hub stores only a position in the history. Changes are never queued for a watcher, so a slow watcher uses no
@@ -35,14 +34,33 @@ public final class KvWatchHub implements AutoCloseable {
     private static final long RETRY_NS = 50_000_000;
     private static final long FIRST_PAUSE_NS = 1_000_000;
 
-    private final KvChangeReader reader;
+    /** A watcher that lags by fewer revisions does not wait for the pass over older changes. */
+    static final long RECENT_REVISIONS = 256;
+    /** New watches that are far behind start together, when none has arrived for this time. Each later group needs another pass. */
+    private static final long QUIET_NS = 50_000_000;
+    /** The longest wait for further watches. */
+    private static final long GATHER_NS = 10 * QUIET_NS;
+    /** After delivering older changes for this time, the hub looks for new ones. */
+    private static final long SLICE_NS = 2_000_000;
+
+    private final KvWatchFeed feed;
     private final long maxPauseNs;
     private final Thread thread;
     private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
     private final KvWatchIndex current = new KvWatchIndex();
-    private final Set<KvWatch> behind = new LinkedHashSet<>();
-    /** Whether watchers that are up to date get their changes from one shared query. */
-    private boolean isShared = true;
+    private final KvCatchUp recent;
+    private final KvCatchUp older;
+    /** New watches that are far behind, and wait for further ones. */
+    private final Set<KvWatch> gathered = new LinkedHashSet<>();
+    /** Watches whose user lacks the right now. They keep their positions, because the user may get it. */
+    private final Set<KvWatch> forbidden = new LinkedHashSet<>();
+
+    private long firstGatheredNs;
+    private long lastGatheredNs;
+    private boolean wasDenied;
+    private long rightsReadNs = System.nanoTime() - RETRY_NS;
+    /** The newest revision of the store at the last read. */
+    private long storeRevision;
     /** The next revision to deliver to the watchers that are up to date. */
     private volatile long nextRevision;
 
@@ -62,7 +80,9 @@ public final class KvWatchHub implements AutoCloseable {
      *     {@link #wake}
      */
     public KvWatchHub(final UnaryOperator<byte[]> queries, final long maxPauseMs) {
-        reader = new KvChangeReader(queries);
+        feed = new KvWatchFeed(queries);
+        recent = new KvCatchUp(feed, this::onMoved);
+        older = new KvCatchUp(feed, this::onMoved);
         maxPauseNs = maxPauseMs * 1_000_000;
         thread = new Thread(this::run, "balsa-watches");
         thread.setDaemon(true);
@@ -94,7 +114,7 @@ public final class KvWatchHub implements AutoCloseable {
 
     private KvWatch add(final KvWatch watch) {
         check(watch.range());
-        submit(() -> behind.add(watch));
+        submit(() -> placeBehind(watch));
         return watch;
     }
 
@@ -127,14 +147,16 @@ public final class KvWatchHub implements AutoCloseable {
     }
 
     void resume(final KvWatch watch) {
-        submit(() -> watch.isPaused = false);
+        submit(() -> {
+            if (watch.isPaused) {
+                watch.isPaused = false;
+                placeBehind(watch);
+            }
+        });
     }
 
     void remove(final KvWatch watch) {
-        submit(() -> {
-            behind.remove(watch);
-            leave(watch);
-        });
+        submit(() -> placeBehind(watch));
     }
 
     private void submit(final Runnable task) {
@@ -145,17 +167,11 @@ public final class KvWatchHub implements AutoCloseable {
     private void run() {
         long pauseNs = FIRST_PAUSE_NS;
         while (!isClosed) {
-            for (Runnable task = tasks.poll(); task != null; task = tasks.poll()) {
-                task.run();
-            }
-            // A watcher may have set the interrupt flag, which would fail all further queries.
-            Thread.interrupted();
-            hasWatches = !current.isEmpty() || !behind.isEmpty();
             try {
-                final boolean hasWorked = follow() | catchUp();
+                final boolean hasWorked = doWork();
                 pauseNs = hasWorked ? FIRST_PAUSE_NS : Math.min(2 * pauseNs, maxPauseNs);
                 if (!hasWorked && tasks.isEmpty()) {
-                    LockSupport.parkNanos(pauseNs);
+                    LockSupport.parkNanos(gathered.isEmpty() ? pauseNs : Math.min(pauseNs, QUIET_NS));
                 }
             } catch (final Exception | OutOfMemoryError e) {
                 // A revision with many changes may not fit into the free heap now. The thread must not end, because all
@@ -166,137 +182,130 @@ public final class KvWatchHub implements AutoCloseable {
         }
     }
 
-    /** Reads new changes with one shared query, for all watchers that are up to date. Returns whether the hub has made progress. */
+    private boolean doWork() {
+        for (Runnable task = tasks.poll(); task != null; task = tasks.poll()) {
+            task.run();
+        }
+        // A watcher may have set the interrupt flag, which would fail all further queries.
+        Thread.interrupted();
+        checkRights();
+        startGathered();
+        hasWatches = !current.isEmpty() || !recent.watches().isEmpty() || !older.watches().isEmpty();
+        try {
+            final long startNs = System.nanoTime();
+            final boolean hasFollowed = follow();
+            // With a distant node, short slices would leave nearly all the time to the queries for new changes.
+            final long sliceNs = Math.max(SLICE_NS, System.nanoTime() - startNs);
+            return hasFollowed | recent.doWork(sliceNs) | older.doWork(sliceNs);
+        } catch (final KvException e) {
+            wasDenied |= e.status() == KvStatus.PERMISSION_DENIED;
+            throw e;
+        }
+    }
+
+    /** Reads the user's rights if they hold up a watch, and sorts all watches by them. */
+    private void checkRights() {
+        if (!wasDenied && (forbidden.isEmpty() || System.nanoTime() - rightsReadNs < RETRY_NS)) {
+            return;
+        }
+        feed.readRights();
+        wasDenied = false;
+        rightsReadNs = System.nanoTime();
+        Stream.of(currentWatches(), recent.watches(), older.watches(), forbidden)
+                .flatMap(Collection::stream)
+                .filter(watch -> feed.mayRead(watch.range()) == forbidden.contains(watch))
+                .toList()
+                .forEach(this::placeBehind);
+    }
+
+    private void startGathered() {
+        final long nowNs = System.nanoTime();
+        if (!gathered.isEmpty() && (nowNs - lastGatheredNs >= QUIET_NS || nowNs - firstGatheredNs >= GATHER_NS)) {
+            for (final KvWatch watch : List.copyOf(gathered)) {
+                gathered.remove(watch);
+                if (feed.mayRead(watch.range())) {
+                    older.add(watch);
+                } else {
+                    forbidden.add(watch);
+                }
+            }
+        }
+    }
+
+    /** Reads new changes for all watchers that are up to date. Returns whether the hub has made progress. */
     private boolean follow() {
         if (current.isEmpty()) {
             return false;
         }
-        final KvChanges part;
+        final KvWatchFeed.Batch batch;
         try {
-            part = reader.read(current.hull(), nextRevision, current.isPreviousWanted(), true);
-        } catch (final KvException e) {
-            // The shared query also covers the keys between the watched ranges. If the user lacks the rights for those
-            // keys, stop using the shared query.
-            isShared &= e.status() != KvStatus.PERMISSION_DENIED;
-            if (isShared && e.status() != KvStatus.COMPACTED) {
-                throw e;
-            }
-            // Query each watched range separately, to find out which watchers the error affects.
-            new ArrayList<>(current.groups())
-                    .forEach(group -> List.copyOf(group.watches).forEach(this::fallBehind));
-            return true;
-        }
-        final Map<KvWatchGroup, List<KvChange>> changed = new LinkedHashMap<>();
-        for (final KvChange change : part.changes()) {
-            for (final KvWatchGroup group : current.find(change.record().key())) {
-                changed.computeIfAbsent(group, added -> new ArrayList<>()).add(change);
-            }
-        }
-        changed.forEach((group, changes) -> {
-            for (final KvWatch watch : List.copyOf(group.watches)) {
-                if (!offer(watch, changes, part.nextRevision())) {
-                    fallBehind(watch);
-                    watch.isPaused = true;
-                }
-            }
-        });
-        final boolean hasMoved = part.nextRevision() > nextRevision;
-        nextRevision = part.nextRevision();
-        return hasMoved;
-    }
-
-    /**
-     * Reads older changes for the watchers that are behind. Watchers at the same position share one query. Returns whether any watcher has
-     * made progress.
-     */
-    private boolean catchUp() {
-        final Map<List<Object>, List<KvWatch>> positions = new LinkedHashMap<>();
-        for (final KvWatch watch : behind) {
-            if (!watch.isPaused && !watch.isClosed()) {
-                final List<Object> position = List.of(
-                        KvWatchIndex.name(watch.range()), watch.nextRevision(), watch.withPrevious(), watch.hasStarted);
-                positions.computeIfAbsent(position, added -> new ArrayList<>()).add(watch);
-            }
-        }
-        boolean hasWorked = false;
-        for (final List<KvWatch> watches : positions.values()) {
-            watches.forEach(watch -> watch.isPaused = !watch.ask(KvWatcher::isReady));
-            watches.removeIf(watch -> watch.isPaused);
-            try {
-                hasWorked |= !watches.isEmpty() && catchUp(watches);
-            } catch (final KvException e) {
-                // The store has rejected the query for these watchers. Continue with the other watchers, and repeat
-                // this query later, because the user may have the required rights by then.
-                LOG.log(System.Logger.Level.DEBUG, "the store rejected the query of a watch; trying again", e);
-            }
-        }
-        return hasWorked;
-    }
-
-    private boolean catchUp(final List<KvWatch> watches) {
-        final KvWatch first = watches.get(0);
-        final KvChanges part;
-        try {
-            part = reader.read(first.range(), first.nextRevision(), first.withPrevious(), first.hasStarted);
+            batch = feed.read(current, nextRevision, true);
         } catch (final KvException e) {
             if (e.status() != KvStatus.COMPACTED) {
                 throw e;
             }
-            for (final KvWatch watch : watches) {
-                behind.remove(watch);
-                watch.end();
-                watch.ask(watcher -> {
-                    watcher.onCompacted(e.revision());
-                    return true;
-                });
+            // A watch may have started at a later revision.
+            currentWatches().forEach(this::placeBehind);
+            return true;
+        }
+        storeRevision = batch.revision();
+        batch.changes().forEach((group, changes) -> {
+            for (final KvWatch watch : List.copyOf(group.watches)) {
+                watch.offer(changes, batch);
+                if (watch.isPaused) {
+                    placeBehind(watch);
+                }
             }
-            return true;
-        }
-        boolean hasMoved = false;
-        for (final KvWatch watch : watches) {
-            hasMoved |= advance(watch, part);
-        }
+        });
+        final boolean hasMoved = batch.nextRevision() > nextRevision;
+        nextRevision = batch.nextRevision();
         return hasMoved;
     }
 
-    private boolean advance(final KvWatch watch, final KvChanges part) {
-        watch.hasStarted = true;
-        if (!part.changes().isEmpty() && !offer(watch, part.changes(), part.nextRevision())) {
-            watch.isPaused = true;
-            return false;
-        }
-        final boolean hasMoved =
-                part.nextRevision() > watch.nextRevision() || !part.changes().isEmpty();
-        watch.nextRevision(Math.max(watch.nextRevision(), part.nextRevision()));
+    private List<KvWatch> currentWatches() {
+        return current.groups().stream().flatMap(group -> group.watches.stream()).toList();
+    }
+
+    private void onMoved(final KvWatch watch) {
+        storeRevision = Math.max(storeRevision, Math.max(recent.storeRevision(), older.storeRevision()));
         if (current.isEmpty()) {
-            nextRevision = part.revision() + 1;
+            nextRevision = storeRevision + 1;
         }
-        if (isShared && part.isComplete() && watch.nextRevision() >= nextRevision) {
-            behind.remove(watch);
+        if (watch.isPaused || watch.isClosed() || watch.nextRevision() < nextRevision) {
+            placeBehind(watch);
+        } else {
+            recent.remove(watch);
+            older.remove(watch);
             watch.group = current.add(watch);
-            return true;
         }
-        return hasMoved;
     }
 
-    /** Delivers changes that the watcher has not received yet. Returns false if the watcher refuses them. */
-    private static boolean offer(final KvWatch watch, final List<KvChange> changes, final long next) {
-        final long first = watch.nextRevision();
-        final List<KvChange> missing =
-                changes.stream().filter(change -> change.revision() >= first).toList();
-        if (!missing.isEmpty() && !watch.isClosed() && !watch.ask(watcher -> watcher.onChanges(missing, next - 1))) {
-            return false;
+    /** Moves a watch to the place where it waits for changes. A paused or closed watch has none. */
+    private void placeBehind(final KvWatch watch) {
+        leaveCurrent(watch);
+        gathered.remove(watch);
+        forbidden.remove(watch);
+        final KvCatchUp pass;
+        if (watch.isPaused || watch.isClosed()) {
+            pass = null;
+        } else if (!feed.mayRead(watch.range())) {
+            pass = null;
+            forbidden.add(watch);
+        } else if (watch.nextRevision() > storeRevision - RECENT_REVISIONS) {
+            pass = recent;
+        } else if (watch.hasStarted) {
+            pass = older;
+        } else {
+            pass = null;
+            lastGatheredNs = System.nanoTime();
+            firstGatheredNs = gathered.isEmpty() ? lastGatheredNs : firstGatheredNs;
+            gathered.add(watch);
         }
-        watch.nextRevision(Math.max(first, next));
-        return true;
+        recent.setMember(watch, recent.equals(pass));
+        older.setMember(watch, older.equals(pass));
     }
 
-    private void fallBehind(final KvWatch watch) {
-        leave(watch);
-        behind.add(watch);
-    }
-
-    private void leave(final KvWatch watch) {
+    private void leaveCurrent(final KvWatch watch) {
         final KvWatchGroup group = watch.group;
         if (group != null) {
             watch.nextRevision(Math.max(watch.nextRevision(), nextRevision));

@@ -1,7 +1,7 @@
 package io.balsa.kv;
 
+import io.balsa.kv.protocol.KvChanges;
 import io.balsa.kv.protocol.KvCoverage;
-import io.balsa.kv.protocol.KvRequestLayout;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -27,8 +27,12 @@ final class KvWatchIndex {
     private final NavigableMap<byte[], List<KvWatchGroup>> segments = new TreeMap<>(Arrays::compareUnsigned);
 
     private int previousWanted;
-    /** The smallest range that contains all watched ranges; null if it must be computed again. */
-    private @Nullable KvRange hull;
+    /** The last result of {@link #cover}; null if it must be computed again. */
+    private @Nullable Cover cover;
+    /** Number of ranges that were removed since {@link #cover} was computed. */
+    private int removedCount;
+
+    private record Cover(int count, KvRangeSet readable, KvRangeSet keys, List<KvRange> ranges) {}
 
     KvWatchIndex() {
         segments.put(new byte[0], List.of());
@@ -47,30 +51,32 @@ final class KvWatchIndex {
         return previousWanted > 0;
     }
 
-    /** Returns the smallest range that contains all watched ranges. There must be at least one watch. */
-    KvRange hull() {
-        if (hull == null) {
-            hull = computeHull();
+    /**
+     * Returns ascending ranges that contain all watched keys that are readable, and only readable keys. There are at most {@code count}
+     * of them, unless gaps in {@code readable} divide them. There must be at least one watch.
+     */
+    List<KvRange> cover(final int count, final KvRangeSet readable) {
+        Cover known = cover;
+        if (known == null || known.count != count || !known.readable.equals(readable)) {
+            // The segments are sorted already.
+            final KvRangeSet watched = KvRangeSet.of(segments.values().stream()
+                    .flatMap(List::stream)
+                    .distinct()
+                    .map(group -> group.range)
+                    .toList());
+            final KvRangeSet keys = watched.widenedTo(count).within(readable, watched);
+            final List<KvRange> ranges = keys.ranges();
+            known = new Cover(count, readable, keys, ranges.isEmpty() ? List.of(anyEmptyRange(readable)) : ranges);
+            cover = known;
+            removedCount = 0;
         }
-        return hull;
+        return known.ranges;
     }
 
-    private KvRange computeHull() {
-        if (groups.size() == 1) {
-            return groups.values().iterator().next().range;
-        }
-        byte[] from = null;
-        byte[] to = new byte[0];
-        boolean isBounded = true;
-        for (final KvWatchGroup group : groups.values()) {
-            final byte[] end = KvCoverage.end(group.range);
-            from = from == null || Arrays.compareUnsigned(group.range.from(), from) < 0 ? group.range.from() : from;
-            to = Arrays.compareUnsigned(end, to) > 0 ? end : to;
-            // The store rejects a range end that exceeds the maximum key length. The end of a one-key range is one byte
-            // longer than the key, so it can be too long. Then use no upper bound.
-            isBounded &= end.length > 0 && end.length <= KvRequestLayout.MAX_KEY_LENGTH;
-        }
-        return new KvRange(Objects.requireNonNull(from), isBounded ? to : new byte[0], false);
+    /** Watches of empty ranges need a query, too, which tells the revision. */
+    private static KvRange anyEmptyRange(final KvRangeSet readable) {
+        final byte[] from = readable.ranges().getFirst().from();
+        return KvRange.between(from, from);
     }
 
     /** Returns the groups whose ranges contain a key. */
@@ -79,7 +85,7 @@ final class KvWatchIndex {
     }
 
     KvWatchGroup add(final KvWatch watch) {
-        final KvWatchGroup group = groups.computeIfAbsent(name(watch.range()), name -> cover(watch.range()));
+        final KvWatchGroup group = groups.computeIfAbsent(name(watch.range()), name -> open(watch.range()));
         group.watches.add(watch);
         previousWanted += watch.withPrevious() ? 1 : 0;
         return group;
@@ -90,12 +96,14 @@ final class KvWatchIndex {
         previousWanted -= watch.withPrevious() ? 1 : 0;
         if (group.watches.isEmpty()) {
             groups.remove(name(group.range));
-            uncover(group);
+            close(group);
         }
     }
 
-    private KvWatchGroup cover(final KvRange range) {
-        hull = null;
+    private KvWatchGroup open(final KvRange range) {
+        if (cover != null && !cover.keys.contains(range)) {
+            cover = null;
+        }
         final KvWatchGroup group = new KvWatchGroup(range);
         split(range.from());
         final byte[] end = KvCoverage.end(range);
@@ -110,8 +118,11 @@ final class KvWatchIndex {
         return group;
     }
 
-    private void uncover(final KvWatchGroup group) {
-        hull = null;
+    private void close(final KvWatchGroup group) {
+        // A cover that is too wide only costs some time, and so does computing it after each change.
+        if (++removedCount > groups.size() / KvChanges.MAX_RANGES) {
+            cover = null;
+        }
         covered(group.range).replaceAll((from, covering) -> {
             final List<KvWatchGroup> fewer = new ArrayList<>(covering);
             fewer.remove(group);
@@ -154,7 +165,7 @@ final class KvWatchIndex {
     }
 
     /** Returns a map key for a range. Equal ranges have equal map keys. */
-    static List<Object> name(final KvRange range) {
+    private static List<Object> name(final KvRange range) {
         return List.of(ByteBuffer.wrap(range.from()), ByteBuffer.wrap(range.to()), range.isOneKey());
     }
 }

@@ -10,7 +10,7 @@
  *     KvTxnResult    its results: KvRecords of KvRecord
  *     KvPagedRead    a read that needs several responses; KvSlices has its position if it is deferred
  *     KvPagedTxn     the records of a transaction that did not fit into its response
- *     KvWatchHub     passes changes to many KvWatcher instances
+ *     KvWatchHub     passes changes to many KvWatcher instances; KvWatchFeed reads them, and KvCatchUp serves those that are behind
  *     KvUsers        changes users and roles; KvLogin proves who a client is
  *     KvLock         locks and elections, with a lease that KvRenewal renews; KvLockKeys describes their keys
  *   protocol/        requests and responses as bytes

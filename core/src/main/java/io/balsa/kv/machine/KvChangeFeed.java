@@ -4,12 +4,14 @@ import io.balsa.kv.KvStatus;
 import io.balsa.kv.protocol.KvChanges;
 import io.balsa.kv.protocol.KvItem;
 import io.balsa.kv.protocol.KvItemLayout;
+import io.balsa.kv.protocol.KvRequest;
 import io.balsa.kv.protocol.KvResultLayout;
 import io.balsa.kv.store.ChangeCursor;
 import io.balsa.kv.store.RecordView;
 import io.balsa.kv.store.RevisionStore;
 import io.balsa.statemachine.CommandRejectedException;
 import io.balsa.statemachine.ResponseWriter;
+import java.util.Arrays;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -24,6 +26,8 @@ final class KvChangeFeed {
 
     private final RevisionStore store;
     private final ChangeCursor cursor;
+    private final KvItem[] ranges = new KvItem[KvChanges.MAX_RANGES];
+    private int rangeCount;
     private MutableDirectBuffer buffer = new UnsafeBuffer(0, 0);
     private int capacity;
     private int used;
@@ -32,9 +36,15 @@ final class KvChangeFeed {
     KvChangeFeed(final RevisionStore store) {
         this.store = store;
         cursor = new ChangeCursor(store);
+        Arrays.setAll(ranges, _ -> new KvItem());
     }
 
-    void run(final KvItem request, final ResponseWriter response) {
+    void run(final KvRequest query, final ResponseWriter response) {
+        rangeCount = 0;
+        for (int at = query.valueOffset(); at < query.valueOffset() + query.valueLength(); rangeCount++) {
+            at = ranges[rangeCount].wrap(query.buffer(), at).end();
+        }
+        final KvItem request = ranges[0];
         final long oldest = request.has(KvItemLayout.WITH_COMPACTED) ? store.firstUnreleased() : store.firstRecorded();
         if (request.number() < oldest) {
             KvResultWriter.answer(response, KvStatus.COMPACTED, store.firstRecorded());
@@ -72,7 +82,7 @@ final class KvChangeFeed {
                     return;
                 }
             }
-            final boolean isWanted = (revision > firstRevision || position >= request.option(0)) && isInside(request);
+            final boolean isWanted = (revision > firstRevision || position >= request.option(0)) && isInside();
             if (isWanted && !add(request.has(KvItemLayout.WITH_PREVIOUS))) {
                 if (revisionCount > 0) {
                     used = revisionStart;
@@ -130,7 +140,18 @@ final class KvChangeFeed {
         return true;
     }
 
-    private boolean isInside(final KvItem range) {
-        return range.contains(cursor.keyBuffer(), cursor.keyOffset(), cursor.keyLength());
+    /** Searches the last range that does not begin after the key. Ranges in the wrong order only lose changes of their own query. */
+    private boolean isInside() {
+        int low = 0;
+        int high = rangeCount - 1;
+        while (low < high) {
+            final int middle = (low + high + 1) >>> 1;
+            if (ranges[middle].beginsAfter(cursor.keyBuffer(), cursor.keyOffset(), cursor.keyLength())) {
+                high = middle - 1;
+            } else {
+                low = middle;
+            }
+        }
+        return ranges[low].contains(cursor.keyBuffer(), cursor.keyOffset(), cursor.keyLength());
     }
 }

@@ -14,6 +14,7 @@ import io.balsa.kv.protocol.KvRequestLayout;
 import io.balsa.kv.store.RevisionStore;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.util.List;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -63,7 +64,8 @@ final class KvPermits {
             case KvRequestLayout.GET -> rights.allows(user, range, false);
             case KvRequestLayout.SCAN -> rights.allows(user, KvRange.prefix(range.from()), false);
             case KvRequestLayout.TRANSACTION -> allowsBlock(rights, user, request.valueOffset());
-            case KvRequestLayout.READ, KvRequestLayout.CHANGES ->
+            case KvRequestLayout.CHANGES -> allowsChanges(rights, user);
+            case KvRequestLayout.READ ->
                 rights.allows(user, range(item.wrap(request.buffer(), request.valueOffset())), false);
             case KvRequestLayout.LEASE_REVOKE -> ownsLease(rights, user, request.argument(), true);
             case KvRequestLayout.LEASE -> ownsLease(rights, user, request.argument(), false);
@@ -79,6 +81,16 @@ final class KvPermits {
                     KvRequestLayout.OWN_RIGHTS -> true;
             default -> false;
         };
+    }
+
+    private boolean allowsChanges(final KvRights rights, final String user) {
+        final List<KvRange> readable = KvCoverage.allowedRanges(rights, user, false);
+        for (int at = request.valueOffset(); at < request.valueOffset() + request.valueLength(); at = item.end()) {
+            if (!KvCoverage.covers(readable, range(item.wrap(request.buffer(), at)))) {
+                return false;
+            }
+        }
+        return true;
     }
 
     private boolean ownsRenewedLeases(final KvRights rights, final String user) {

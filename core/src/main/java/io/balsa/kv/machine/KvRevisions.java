@@ -84,7 +84,7 @@ final class KvRevisions {
     }
 
     void readChanges(final ResponseWriter response) {
-        changes.run(item.wrap(request.buffer(), request.valueOffset()), response);
+        changes.run(request, response);
     }
 
     /** Answers with the newest revision, the limits of the history, and the size of the store. */

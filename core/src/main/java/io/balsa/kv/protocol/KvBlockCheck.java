@@ -32,8 +32,18 @@ final class KvBlockCheck {
                         buffer, offset, KvItemLayout.head(buffer, offset), KvItemLayout.lengths(buffer, offset), 0);
     }
 
-    /** Returns whether the bytes are exactly one request for changes. */
-    static boolean isChanges(final DirectBuffer buffer, final int offset, final int length) {
+    /** Returns whether the bytes are exactly one request for changes, with at most {@code maxRanges} items. */
+    static boolean isChanges(final DirectBuffer buffer, final int offset, final int length, final int maxRanges) {
+        if (maxRanges == 0 || length < KvItemLayout.HEADER_LENGTH) {
+            return false;
+        }
+        final int first = KvItemLayout.length(KvItemLayout.head(buffer, offset));
+        return first <= length
+                && isRangeOfChanges(buffer, offset, first)
+                && (first == length || isChanges(buffer, offset + first, length - first, maxRanges - 1));
+    }
+
+    private static boolean isRangeOfChanges(final DirectBuffer buffer, final int offset, final int length) {
         if (!isItem(buffer, offset, length, KvItemLayout.CHANGES)) {
             return false;
         }

@@ -39,6 +39,11 @@ public record KvChanges(long revision, long nextRevision, long skipped, List<KvC
     public static final int IS_DELETE = 1;
     public static final int HAS_PREVIOUS = 2;
 
+    /** Maximum number of ranges in a query. The node checks the rights for each of them. */
+    public static final int MAX_RANGES = 32;
+    /** Length of a range in a query, without its keys. */
+    public static final int RANGE_OVERHEAD_BYTES = KvItemLayout.HEADER_LENGTH + Long.BYTES;
+
     private static final ByteOrder ORDER = ByteOrder.LITTLE_ENDIAN;
 
     /**
@@ -50,18 +55,29 @@ public record KvChanges(long revision, long nextRevision, long skipped, List<KvC
      */
     public static byte[] toQuery(
             final KvRange range, final long fromRevision, final long skipped, final boolean withPrevious) {
-        return query(range, fromRevision, skipped, withPrevious ? KvItemLayout.WITH_PREVIOUS : 0);
+        return query(List.of(range), fromRevision, skipped, withPrevious ? KvItemLayout.WITH_PREVIOUS : 0);
     }
 
-    /** @param flags flags of {@link KvItemLayout} */
-    public static byte[] query(final KvRange range, final long fromRevision, final long skipped, final int flags) {
-        final int length = KvItemLayout.HEADER_LENGTH + range.from().length + range.to().length + Long.BYTES;
+    /**
+     * Encodes a query with one item for each range. Only the first item gives the revision and the flags.
+     *
+     * @param ranges ascending ranges that do not overlap; more than one need {@link KvRequestLayout#SEVERAL_RANGES_SINCE}
+     * @param flags flags of {@link KvItemLayout}
+     */
+    public static byte[] query(final List<KvRange> ranges, final long fromRevision, final long skipped, final int flags) {
+        int length = 0;
+        for (final KvRange range : ranges) {
+            length += RANGE_OVERHEAD_BYTES + range.from().length + range.to().length;
+        }
         final byte[] request = new byte[KvRequestLayout.HEADER_LENGTH + length];
         final UnsafeBuffer buffer = new UnsafeBuffer(request);
         KvRequestLayout.putHeader(buffer, 0, KvRequestLayout.CHANGES, 0, length, 0);
-        final int at = KvItemLayout.putItem(
-                buffer, KvRequestLayout.HEADER_LENGTH, KvItemLayout.CHANGES, flags, 0, range, Long.BYTES, fromRevision);
-        KvItemLayout.putOption(buffer, at, 0, skipped);
+        int at = KvRequestLayout.HEADER_LENGTH;
+        for (final KvRange range : ranges) {
+            at = KvItemLayout.putItem(buffer, at, KvItemLayout.CHANGES, flags, 0, range, Long.BYTES, fromRevision);
+            KvItemLayout.putOption(buffer, at, 0, skipped);
+            at += Long.BYTES;
+        }
         return request;
     }
 

@@ -96,6 +96,11 @@ public final class KvItem {
                 && (endLength == 0 || KeyOrder.compare(key, keyAt, length, buffer, rangeEndOffset(), endLength) < 0);
     }
 
+    /** Returns whether the item's key or range begins after the given key. */
+    public boolean beginsAfter(final DirectBuffer key, final int keyAt, final int length) {
+        return KeyOrder.compare(key, keyAt, length, buffer, keyOffset(), keyLength) < 0;
+    }
+
     /** Returns an option of a read. {@code index} is a constant such as {@code KvItemLayout.LIMIT}. */
     public long option(final int index) {
         return KvItemLayout.option(buffer, valueOffset(), index);

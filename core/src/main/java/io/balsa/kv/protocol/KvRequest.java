@@ -64,10 +64,10 @@ public final class KvRequest {
                 check(length, valueLength == 0 && argument >= 0 && argument <= MAX_VALUE_LENGTH);
             case KvRequestLayout.SCAN -> checkScan(length);
             case KvRequestLayout.TRANSACTION, KvRequestLayout.CHANGES ->
-                checkItems(length, keyLength == 0 && argument == 0);
+                checkItems(length, version, keyLength == 0 && argument == 0);
             case KvRequestLayout.READ ->
                 checkItems(
-                        length,
+                        length, version,
                         (keyLength == 0 || version >= KvRequestLayout.BOUNDED_READS_SINCE)
                                 && (argument == 0 || (argument > 0 && version >= KvRequestLayout.INNER_READS_SINCE)));
             case KvRequestLayout.COMPACT, KvRequestLayout.RAISE_ALARM, KvRequestLayout.DISARM_ALARM ->
@@ -120,7 +120,7 @@ public final class KvRequest {
     }
 
     /** Checks a request whose value field contains items in the format of {@link KvItemLayout}. */
-    private KvStatus checkItems(final int length, final boolean hasMeaning) {
+    private KvStatus checkItems(final int length, final int version, final boolean hasMeaning) {
         final KvStatus status = check(length, hasMeaning);
         if (status != KvStatus.OK) {
             return status;
@@ -128,7 +128,7 @@ public final class KvRequest {
         final boolean isValid = switch (operation) {
             case KvRequestLayout.TRANSACTION -> KvBlockCheck.isTransaction(buffer, keyOffset, valueLength);
             case KvRequestLayout.READ -> KvBlockCheck.isRead(buffer, valueOffset(), valueLength);
-            default -> KvBlockCheck.isChanges(buffer, keyOffset, valueLength);
+            default -> KvBlockCheck.isChanges(buffer, keyOffset, valueLength, version >= KvRequestLayout.SEVERAL_RANGES_SINCE ? KvChanges.MAX_RANGES : 1);
         };
         return isValid ? KvStatus.OK : KvStatus.MALFORMED;
     }

@@ -32,7 +32,7 @@ import org.agrona.MutableDirectBuffer;
  *   READ       (query)    slice start  a read               number of changes of its revision -
  *                                                           that the read sees, 0: all
  *   STATE      (query)    -            -                    0                                 -
- *   CHANGES    (query)    -            a range and the      0                                 -
+ *   CHANGES    (query)    -            ranges and the       0                                 -
  *                                      first revision
  *   LEASE_GRANT and other requests about leases: see {@link KvLeaseLayout}
  *   AS_USER               token        a request            0                                 -
@@ -87,6 +87,8 @@ public final class KvRequestLayout {
     public static final int CHECKED_AFTER_SINCE = 9;
     /** First command version in which a restored store raises its revision, its versions and its lease ids. */
     public static final int RENUMBERS_SINCE = 9;
+    /** From this version on, a query for changes can have several ranges. */
+    public static final int SEVERAL_RANGES_SINCE = 9;
     /** Number of bytes before the key. */
     public static final int HEADER_LENGTH = 16;
     /** Maximum length of a key in bytes. */
