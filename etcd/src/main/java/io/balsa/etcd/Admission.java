@@ -1,111 +1,92 @@
 package io.balsa.etcd;
 
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BiFunction;
-import org.agrona.concurrent.NanoClock;
 
 /**
- * Refuses a call that would spend much of its time in the queue of an overloaded store. Otherwise it could miss its deadline, and the outcome
- * of a write would be unknown. The shorter queue also helps leases and locks, which are never refused here.
+ * Decides how many calls are in the store at once, and whether a call can still be answered before its deadline.
  *
- * <p>The store counts as overloaded only while it answers steadily, and many calls stay open. So the calls of a burst wait, and so do those
- * during an election.
+ * <p>The store gets just enough calls to stay busy. The others wait in the gateway, where they can be refused without any effect. This
+ * record is the whole state of the policy, and its methods are pure functions.
  *
- * <p>Threading: any thread.
+ * @param window number of calls that may be in the store
+ * @param roundTripNs time of an answer without a queue, as last measured
+ * @param provenNs the part of that time which a later call has needed, too; one slow round trip, such as an election, refuses no call
+ * @param measuredNs when the round trip was last measured
  */
-final class Admission {
-    /** With fewer open calls, the answers show the demand, not the speed of the store. */
-    private static final int LEAST_OPEN = 16;
+record Admission(int window, long roundTripNs, long provenNs, long measuredNs) {
+    /** So many calls may always be in the store. They count as no queue, so their answers measure the round trip. */
+    static final int MIN_WINDOW = 2;
 
-    /** The answers are counted for this long. A call may always wait this long. */
-    private static final long PERIOD_NS = TimeUnit.SECONDS.toNanos(1);
+    /** The window of a new or idle gateway. It is smaller only while answers are late. */
+    static final int FIRST_WINDOW = 16;
 
-    /** The queue may take this part of a call's time. A lock or a long read passes it several times. */
-    private static final int WAITING_PART = 10;
+    /** The window grows only with answers, and at most by this factor in a round trip. */
+    private static final int GROWTH = 4;
 
-    /** A longer time without an answer is a fault, which says nothing about the speed. */
-    private static final long STALL_NS = 2 * PERIOD_NS;
+    /** A call may take this many round trips in a busy store: it waits for the running sync, and then for its own. */
+    private static final int ROUND_TRIPS = 3;
 
-    /** A call with a longer timeout, or with none, counts with this one in the mean. */
-    private static final long LONG_TIMEOUT_NS = TimeUnit.MINUTES.toNanos(1);
+    /** A call may take this much longer, so that the calls form batches even if a round trip is very short. */
+    private static final long QUEUE_NS = TimeUnit.MILLISECONDS.toNanos(20);
 
-    private final NanoClock clock;
-    private int openCount;
-    /** The sum of the timeouts of the open calls. */
-    private long openTimeoutsNs;
+    /** A round trip that is too slow for all calls is measured again after this time. */
+    private static final long MEMORY_NS = TimeUnit.SECONDS.toNanos(2);
 
-    private long answeredNs;
-    private long periodStartNs;
-    private int periodAnswers;
-    // The answers of the last two periods, or 0 if the store was not overloaded all the time. A pause spoils only one.
-    private int lastAnswers;
-    private int earlierAnswers;
+    /** A call waits until only this part of its timeout is left. The rest is for the way to the client. */
+    private static final int LAST_PART = 5;
 
-    Admission(final NanoClock clock) {
-        this.clock = clock;
+    /** The time in the store varies, so a call needs this multiple of the expected time. */
+    private static final double MARGIN = 1.5;
+
+    /** What to do with the next call. */
+    enum Decision {
+        SEND,
+        /** The call may still fit when the store has answered others. */
+        WAIT,
+        /** The call makes room for younger ones. Otherwise each call would reach the store with too little time left. */
+        REFUSE
     }
 
-    /** Returns a handler that is only called for admitted calls. */
-    <Q, A> BiFunction<ApiCall<A>, Q, CompletionStage<A>> before(
-            final BiFunction<ApiCall<A>, Q, CompletableFuture<A>> handler) {
-        return (call, request) -> {
-            final long remainingNs = call.remainingNs();
-            if (!admits(remainingNs)) {
-                return refusalAfter(Math.min(PERIOD_NS, remainingNs / WAITING_PART));
-            }
-            final CompletableFuture<A> work = handler.apply(call, request);
-            final long timeoutNs = Math.min(remainingNs, LONG_TIMEOUT_NS);
-            onBegin(timeoutNs);
-            final CompletableFuture<A> unused =
-                    work.whenComplete((answer, failure) -> onEnd(timeoutNs, failure == null));
-            // A cancelled call still counts, because its request stays in the queue.
-            return work.copy();
-        };
+    static Admission start(final long nowNs) {
+        return new Admission(FIRST_WINDOW, 0, 0, nowNs);
     }
 
-    /** Many clients repeat a refused call at once. Without the delay, reading their requests would take the time of the store. */
-    private static <A> CompletableFuture<A> refusalAfter(final long delayNs) {
-        return new CompletableFuture<A>()
-                .orTimeout(delayNs, TimeUnit.NANOSECONDS)
-                .exceptionally(timeout -> {
-                    throw EtcdError.TOO_MANY_REQUESTS.exception();
-                });
+    /** Returns for how long a call with this timeout may wait in the gateway. */
+    static long longestWaitNs(final long timeoutNs) {
+        return timeoutNs - timeoutNs / LAST_PART;
     }
 
-    private synchronized boolean admits(final long remainingNs) {
-        if (openCount < 2 * LEAST_OPEN || earlierAnswers == 0 || clock.nanoTime() - answeredNs > STALL_NS) {
-            return true;
+    /** @param inStore number of calls in the store when the answered call was sent, with that call */
+    Admission onAnswer(final long sentNs, final long nowNs, final int inStore) {
+        final long tookNs = Math.max(1, nowNs - sentNs);
+        final boolean isLater = sentNs - measuredNs >= 0;
+        final boolean measures = isLater && inStore <= MIN_WINDOW;
+        final long newRoundTripNs = measures ? tookNs : Math.min(roundTripNs, tookNs);
+        final double fitting = inStore * Math.min(GROWTH, (double) targetNs(newRoundTripNs) / tookNs);
+        final int least = fitting < inStore ? MIN_WINDOW : Math.min(window, FIRST_WINDOW);
+        return new Admission(
+                (int) Math.max(least, fitting),
+                newRoundTripNs,
+                Math.min(isLater ? roundTripNs : provenNs, tookNs),
+                measures ? nowNs : measuredNs);
+    }
+
+    /**
+     * Decides about a call for which the window has room.
+     *
+     * @param remainingNs time until its deadline, or {@link Long#MAX_VALUE}
+     */
+    Decision decide(final long waitedNs, final long remainingNs, final long nowNs, final int inStore) {
+        final boolean isOutdated = inStore == 0 && nowNs - measuredNs >= MEMORY_NS;
+        final double neededNs = isOutdated ? 0 : Math.max(provenNs, MARGIN * targetNs(provenNs) * inStore / window);
+        if (remainingNs > neededNs) {
+            return Decision.SEND;
         }
-        final long waitNs = PERIOD_NS * openCount / Math.max(Math.max(earlierAnswers, lastAnswers), periodAnswers);
-        // If patient clients fill the queue, refusing the others would not shorten it.
-        final long timeoutNs = Math.max(remainingNs, openTimeoutsNs / openCount);
-        return waitNs <= Math.max(PERIOD_NS, timeoutNs / WAITING_PART);
+        return waitedNs < remainingNs ? Decision.WAIT : Decision.REFUSE;
     }
 
-    private synchronized void onBegin(final long timeoutNs) {
-        openTimeoutsNs += timeoutNs;
-        openCount++;
-    }
-
-    private synchronized void onEnd(final long timeoutNs, final boolean isAnswered) {
-        openTimeoutsNs -= timeoutNs;
-        final long nowNs = clock.nanoTime();
-        if (--openCount < LEAST_OPEN || nowNs - answeredNs > STALL_NS) {
-            earlierAnswers = 0;
-            lastAnswers = 0;
-            periodAnswers = 0;
-        } else if (isAnswered && periodAnswers > 0 && nowNs - periodStartNs >= PERIOD_NS) {
-            earlierAnswers = lastAnswers;
-            lastAnswers = periodAnswers;
-            periodAnswers = 0;
-        }
-        if (isAnswered) {
-            answeredNs = nowNs;
-            if (openCount >= LEAST_OPEN && periodAnswers++ == 0) {
-                periodStartNs = nowNs;
-            }
-        }
+    /** Returns the time that a call should take while the window is full. */
+    private static long targetNs(final long roundTripNs) {
+        return ROUND_TRIPS * roundTripNs + QUEUE_NS;
     }
 }

@@ -2,6 +2,7 @@ package io.balsa.etcd;
 
 import io.balsa.access.Caller;
 import io.balsa.etcd.call.Status;
+import io.balsa.etcd.call.StatusException;
 import io.balsa.etcd.memory.CallMemory;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -9,7 +10,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * One call of a client, over gRPC or as JSON.
  *
- * <p>Threading: any thread, but only one at a time. {@link #isCancelled} and {@link #isReady} may be called at any time.
+ * <p>Threading: any thread, but only one at a time. {@link #isCancelled}, {@link #isReady} and the methods that {@link StoreQueue} uses
+ * may be called at any time.
  *
  * @param <A> type of the answers
  */
@@ -30,10 +32,26 @@ interface ApiCall<A> {
     /** Returns whether the client wants the call to end if this node knows no leader. */
     boolean needsLeader();
 
-    /** Returns the time until the deadline that the client has set, or {@link Long#MAX_VALUE}. Only the handler may call this. */
+    /** Returns the time until the deadline that the client has set, or {@link Long#MAX_VALUE}. */
     default long remainingNs() {
         return Long.MAX_VALUE;
     }
+
+    /** Returns an object that stands for the client's connection. */
+    default Object connection() {
+        return this;
+    }
+
+    /** Runs a task when the call has ended, or at once if it has. The task replaces an earlier one. */
+    default void whenEnded(final Runnable task) {}
+
+    /** Returns whether an answer of this length should be built now. If not, a read waits until clients have received earlier answers. */
+    default boolean hasRoomFor(final int answerBytes) {
+        return true;
+    }
+
+    /** Reports that the call now waits for another client. The call ends if there is no memory for such a wait. */
+    default void onEndlessWait() {}
 
     /** Declares that a unary call changes nothing. If memory is short, the server may then send an error instead of the answer. */
     default void markReadOnly() {}

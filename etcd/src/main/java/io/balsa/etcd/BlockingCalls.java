@@ -1,9 +1,10 @@
 package io.balsa.etcd;
 
+import io.balsa.etcd.call.StatusException;
 import io.netty.util.concurrent.DefaultThreadFactory;
-import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -17,7 +18,6 @@ import java.util.function.Supplier;
  */
 final class BlockingCalls implements AutoCloseable {
     static final int THREADS = 4;
-    static final int MAX_WAITING = 1024;
 
     private final ThreadPoolExecutor threads;
 
@@ -27,10 +27,10 @@ final class BlockingCalls implements AutoCloseable {
                 THREADS,
                 0,
                 TimeUnit.SECONDS,
-                new ArrayBlockingQueue<>(MAX_WAITING),
+                new LinkedBlockingQueue<>(),
                 new DefaultThreadFactory(threadName, true),
                 (task, pool) -> {
-                    throw EtcdError.TOO_MANY_REQUESTS.exception();
+                    throw EtcdError.STOPPED.exception();
                 });
     }
 
@@ -47,7 +47,7 @@ final class BlockingCalls implements AutoCloseable {
     /**
      * Runs a task, and then a step that does not block. Cancelling the result discards the task if it still waits.
      *
-     * @throws io.balsa.etcd.call.StatusException if the queue is full
+     * @throws io.balsa.etcd.call.StatusException if the gateway has stopped
      */
     <T, A> CompletableFuture<A> submit(final Supplier<T> task, final Function<T, CompletionStage<A>> next) {
         final CompletableFuture<Supplier<T>> start = new CompletableFuture<>();

@@ -28,7 +28,9 @@ final class ClientAccess implements StoreAccess {
     private final LongSupplier clockMs;
     private final RetiredTokens retired;
     /** The times of recent requests to extend tokens. It holds only tokens that the store knows. */
-    private final Map<ByteBuffer, Long> extensions = new ConcurrentHashMap<>();
+    private final Map<ByteBuffer, Long> extensions;
+    /** The access for requests of the gateway itself. */
+    private final StoreAccess own;
 
     /** @param clockMs returns the milliseconds since 1970 */
     ClientAccess(final StoreAccess store, final KvStateMachine state, final LongSupplier clockMs) {
@@ -36,6 +38,22 @@ final class ClientAccess implements StoreAccess {
         this.state = state;
         this.clockMs = clockMs;
         retired = new RetiredTokens(state);
+        extensions = new ConcurrentHashMap<>();
+        own = store;
+    }
+
+    private ClientAccess(final ClientAccess shared, final ApiCall<?> call) {
+        store = shared.store.beginning(call);
+        state = shared.state;
+        clockMs = shared.clockMs;
+        retired = shared.retired;
+        extensions = shared.extensions;
+        own = shared.own;
+    }
+
+    @Override
+    public StoreAccess beginning(final ApiCall<?> call) {
+        return new ClientAccess(this, call);
     }
 
     /**
@@ -48,7 +66,7 @@ final class ClientAccess implements StoreAccess {
             return store.command(command);
         }
         // This node may not know the login yet.
-        return store.catchUp().thenCompose(done -> {
+        return own.catchUp().thenCompose(done -> {
             final byte[] refusal = KvCallers.of(state).refusalOf(command);
             return refusal == null ? store.command(command) : CompletableFuture.completedFuture(refusal);
         });
@@ -122,7 +140,7 @@ final class ClientAccess implements StoreAccess {
                 && extensions.putIfAbsent(ByteBuffer.wrap(token), nowMs) == null;
         if (isDue) {
             // If this fails, a later use of the token tries again.
-            final CompletableFuture<?> unused = store.command(KvLogins.asUser(token, KvLeaseLayout.renew()));
+            final CompletableFuture<?> unused = own.command(KvLogins.asUser(token, KvLeaseLayout.renew()));
         }
         return isDue;
     }

@@ -70,7 +70,7 @@ final class ElectionService {
     }
 
     private Locks locks(final ApiCall<?> call) {
-        return new Locks(access, source, call.token());
+        return Locks.of(call, access, source);
     }
 
     private CompletableFuture<CampaignResponse> campaign(final ApiCall<?> call, final CampaignRequest request) {

@@ -48,7 +48,7 @@ final class GrpcCalls {
             this.stream = stream;
             this.method = method;
             if (!isUnary()) {
-                stream.expectLongWait();
+                stream.expectStream();
             }
             listener = open(method.handler());
         }
@@ -108,6 +108,21 @@ final class GrpcCalls {
         @Override
         public long remainingNs() {
             return stream.remainingNs();
+        }
+
+        @Override
+        public Object connection() {
+            return stream.channel();
+        }
+
+        @Override
+        boolean hasUnsentAnswers() {
+            return stream.hasConnectionUnsentBytes();
+        }
+
+        @Override
+        public void onEndlessWait() {
+            stream.onEndlessWait();
         }
 
         @Override

@@ -6,6 +6,7 @@ import io.balsa.etcd.call.Status;
 import io.balsa.etcd.call.StatusException;
 import io.balsa.etcd.grpc.GrpcServer;
 import io.balsa.etcd.memory.MessageMemory;
+import io.balsa.etcd.memory.RequestTurns;
 import io.balsa.etcd.memory.Spool;
 import io.balsa.etcd.protobuf.InvalidMessageException;
 import io.balsa.etcd.protobuf.JsonReader;
@@ -36,6 +37,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.agrona.CloseHelper;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,8 +48,11 @@ import org.jspecify.annotations.Nullable;
 final class HttpCalls extends SimpleChannelInboundHandler<FullHttpRequest> {
     private static final System.Logger LOGGER = Logs.named(EtcdGateway.class.getName());
 
-    /** Maximum number of requests that wait for the answer of an earlier request. */
-    private static final int MAX_WAITING = 128;
+    /** The connection stops reading while this many requests wait for the answer of an earlier request. */
+    private static final int FEW_WAITING = 16;
+
+    /** Maximum number of requests behind an endless call. The connection keeps reading then, in order to notice when its client leaves. */
+    private static final int MAX_WAITING = 100;
 
     /** Maximum number of requests of a stream in one body, and of those in a WebSocket since the client had read all answers. */
     private static final int MAX_MESSAGES = 1024;
@@ -62,22 +67,27 @@ final class HttpCalls extends SimpleChannelInboundHandler<FullHttpRequest> {
     private final Map<String, HttpPage.Source> pages;
     private final Channel channel;
     private final MessageMemory memory;
+    private final HttpPacer pacer;
     private final HttpBodies bodies;
     private final HttpAnswers answers;
     private final AtomicBoolean isSweepRequested = new AtomicBoolean();
 
     /** Requests that wait until the earlier ones are answered, because answers must have the order of their requests. */
-    private final Deque<FullHttpRequest> waiting = new ArrayDeque<>();
+    private final Deque<Waiting> waiting = new ArrayDeque<>();
 
     private @Nullable HttpCall<?, ?> running;
 
     /** Memory of the current request, as long as it is counted. */
     private int requestBytes;
 
+    private RequestTurns.@Nullable Turn turn;
+
     /** Whether the response to the current request is not completely sent yet. */
     private boolean isBusy;
 
     private boolean keepsAlive = true;
+
+    private record Waiting(FullHttpRequest request, RequestTurns.@Nullable Turn turn) {}
 
     private HttpCalls(
             final Channel channel,
@@ -89,7 +99,8 @@ final class HttpCalls extends SimpleChannelInboundHandler<FullHttpRequest> {
         this.memory = memory;
         this.methods = methods;
         this.pages = pages;
-        bodies = new HttpBodies(memory.requests(), maxBodyBytes);
+        bodies = new HttpBodies(channel, memory, maxBodyBytes, this::readOn);
+        pacer = new HttpPacer(this::mustWait, bodies::missingBytes);
         answers = new HttpAnswers(
                 channel, memory, this::onReady, sent -> execute(channel, () -> onSent(sent.isSuccess())));
     }
@@ -102,6 +113,7 @@ final class HttpCalls extends SimpleChannelInboundHandler<FullHttpRequest> {
             final Map<String, ApiMethod<?, ?>> methods,
             final Map<String, HttpPage.Source> pages) {
         final HttpCalls calls = new HttpCalls(channel, maxBodyBytes, memory, methods, pages);
+        channel.pipeline().addLast(calls.pacer);
         HttpFolds.addCodec(channel.pipeline());
         channel.pipeline().addLast(calls.bodies, new HttpObjectAggregator(maxBodyBytes), calls);
     }
@@ -168,9 +180,9 @@ final class HttpCalls extends SimpleChannelInboundHandler<FullHttpRequest> {
         if (waitsLong) {
             releaseRequest();
         }
-        if (bodies.sweep()
+        if (bodies.sweep(!mustWait())
                 || answers.sweep()
-                || (waitsLong && !waiting.isEmpty() && memory.requests().isScarce())) {
+                || (waitsLong && !waiting.isEmpty() && memory.isScarceForRequests())) {
             close();
         } else {
             onReady();
@@ -179,15 +191,25 @@ final class HttpCalls extends SimpleChannelInboundHandler<FullHttpRequest> {
 
     @Override
     protected void channelRead0(final ChannelHandlerContext context, final FullHttpRequest request) {
-        if (!keepsAlive
-                || waiting.size() == MAX_WAITING
-                || (!waiting.isEmpty() && memory.requests().isFull())) {
+        if (!keepsAlive || (isEndless() && waiting.size() >= (memory.requests().isFull() ? 1 : MAX_WAITING))) {
             stop();
             return;
         }
         memory.requests().add(bytesOf(request));
-        waiting.add(request.retain());
+        waiting.add(new Waiting(request.retain(), bodies.takeTurn()));
         answerNext();
+    }
+
+    private boolean isEndless() {
+        return running != null && running.isEndless;
+    }
+
+    private boolean mustWait() {
+        return bodies.awaitsTurn() || (!isEndless() && waiting.size() >= (memory.requests().isScarce() ? 1 : FEW_WAITING));
+    }
+
+    private void readOn() {
+        pacer.update();
     }
 
     private static int bytesOf(final FullHttpRequest request) {
@@ -206,7 +228,9 @@ final class HttpCalls extends SimpleChannelInboundHandler<FullHttpRequest> {
         if (isBusy || waiting.isEmpty()) {
             return;
         }
-        final FullHttpRequest request = waiting.remove();
+        final Waiting next = waiting.remove();
+        final FullHttpRequest request = next.request;
+        turn = next.turn;
         isBusy = true;
         requestBytes = bytesOf(request);
         keepsAlive = HttpUtil.isKeepAlive(request);
@@ -215,15 +239,14 @@ final class HttpCalls extends SimpleChannelInboundHandler<FullHttpRequest> {
         } finally {
             request.release();
         }
+        readOn();
     }
 
     private void answer(final FullHttpRequest request) {
         final String path = path(request);
         final HttpPage.Source page = pages.get(path);
         final ApiMethod<?, ?> method = methods.get(path);
-        if (request.decoderResult().cause() instanceof StatusException refusal) {
-            respond(HttpPage.error(refusal.status()));
-        } else if (!request.decoderResult().isSuccess() || path.isEmpty()) {
+        if (!request.decoderResult().isSuccess() || path.isEmpty()) {
             keepsAlive = false;
             respond(HttpPage.text(HttpResponseStatus.BAD_REQUEST, "400 Bad Request"));
         } else if (page != null) {
@@ -326,14 +349,16 @@ final class HttpCalls extends SimpleChannelInboundHandler<FullHttpRequest> {
     private void releaseRequest() {
         memory.requests().add(-requestBytes);
         requestBytes = 0;
+        CloseHelper.close(turn);
     }
 
     @Override
     public void channelInactive(final ChannelHandlerContext context) {
         keepsAlive = false;
-        for (final FullHttpRequest request : waiting) {
-            memory.requests().add(-bytesOf(request));
-            request.release();
+        for (final Waiting each : waiting) {
+            memory.requests().add(-bytesOf(each.request));
+            each.request.release();
+            CloseHelper.close(each.turn);
         }
         waiting.clear();
         releaseRequest();
@@ -362,6 +387,7 @@ final class HttpCalls extends SimpleChannelInboundHandler<FullHttpRequest> {
         private final AtomicInteger heldBytes = new AtomicInteger();
         private final ApiCall.Listener<Q> listener;
         private boolean isLongWaitExpected;
+        private boolean isEndless;
         private boolean hasHeader;
         private int unreadMessages;
         private volatile boolean isCancelled;
@@ -379,6 +405,7 @@ final class HttpCalls extends SimpleChannelInboundHandler<FullHttpRequest> {
             token = sent == null && certified == null ? null : ClientCertificates.token(channel, sent);
             needsLeader = headers.contains("Grpc-Metadata-hasleader", "true", false);
             isLongWaitExpected = !isUnary();
+            isEndless = !isUnary();
             listener = open(method.handler());
         }
 
@@ -439,6 +466,21 @@ final class HttpCalls extends SimpleChannelInboundHandler<FullHttpRequest> {
         @Override
         public boolean needsLeader() {
             return needsLeader;
+        }
+
+        @Override
+        public Object connection() {
+            return channel;
+        }
+
+        @Override
+        public void onEndlessWait() {
+            ifRunning(
+                    () -> {
+                        isEndless = true;
+                        readOn();
+                    },
+                    () -> {});
         }
 
         @Override

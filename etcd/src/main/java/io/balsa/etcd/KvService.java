@@ -53,38 +53,37 @@ final class KvService {
     }
 
     List<ApiMethod<?, ?>> methods() {
-        final Admission admission = new Admission(System::nanoTime);
         return List.of(
                 ApiMethod.unary(
                         NAME + "Range",
                         "/v3/kv/range",
                         RangeRequest.class,
                         RangeResponse.class,
-                        admission.before(this::range)),
+                        this::range),
                 ApiMethod.unary(
-                        NAME + "Put", "/v3/kv/put", PutRequest.class, PutResponse.class, admission.before(this::put)),
+                        NAME + "Put", "/v3/kv/put", PutRequest.class, PutResponse.class, this::put),
                 ApiMethod.unary(
                         NAME + "DeleteRange",
                         "/v3/kv/deleterange",
                         DeleteRangeRequest.class,
                         DeleteRangeResponse.class,
-                        admission.before(this::delete)),
+                        this::delete),
                 ApiMethod.unary(
                         NAME + "Txn",
                         "/v3/kv/txn",
                         TxnRequest.class,
                         TxnResponse.class,
-                        admission.before(this::transaction)),
+                        this::transaction),
                 ApiMethod.unary(
                         NAME + "Compact",
                         "/v3/kv/compaction",
                         CompactionRequest.class,
                         CompactionResponse.class,
-                        (call, request) -> compact(store.as(call.token()), request)));
+                        (call, request) -> compact(store.of(call), request)));
     }
 
     CompletableFuture<RangeResponse> range(final ApiCall<?> call, final RangeRequest request) {
-        final StoreAccess access = store.as(call.token());
+        final StoreAccess access = store.of(call);
         call.markReadOnly();
         TxnChecks.checkKey(request.key());
         final KvRead read = Translation.read(request);
@@ -107,7 +106,7 @@ final class KvService {
     }
 
     private CompletableFuture<PutResponse> put(final ApiCall<?> call, final PutRequest request) {
-        final StoreAccess access = store.as(call.token());
+        final StoreAccess access = store.of(call);
         TxnChecks.check(request);
         final CompletableFuture<Found> written =
                 write(call, access, new RequestOp(null, request, null, null), Translation.put(request));
@@ -118,14 +117,14 @@ final class KvService {
     }
 
     private CompletableFuture<DeleteRangeResponse> delete(final ApiCall<?> call, final DeleteRangeRequest request) {
-        final StoreAccess access = store.as(call.token());
+        final StoreAccess access = store.of(call);
         TxnChecks.checkKey(request.key());
         return write(call, access, new RequestOp(null, null, request, null), Translation.delete(request))
                 .thenApply(found -> Results.delete(found, headers.at(found.revision())));
     }
 
     CompletableFuture<TxnResponse> transaction(final ApiCall<?> call, final TxnRequest request) {
-        final StoreAccess access = store.as(call.token());
+        final StoreAccess access = store.of(call);
         TxnChecks.check(request, maxOperations);
         final KvTxn transaction = Translation.transaction(request);
         if (Translation.onlyReads(request)) {

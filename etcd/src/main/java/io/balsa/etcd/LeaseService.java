@@ -56,13 +56,13 @@ final class LeaseService {
                         PATH + "grant",
                         LeaseGrantRequest.class,
                         LeaseGrantResponse.class,
-                        (call, request) -> grant(store.as(call.token()), request)),
+                        (call, request) -> grant(store.of(call), request)),
                 ApiMethod.unary(
                                 NAME + "LeaseRevoke",
                                 PATH + "revoke",
                                 LeaseRevokeRequest.class,
                                 LeaseRevokeResponse.class,
-                                (call, request) -> revoke(store.as(call.token()), request))
+                                (call, request) -> revoke(store.of(call), request))
                         .alsoAt(OLD_PATH + "revoke"),
                 ApiMethod.streaming(
                         NAME + "LeaseKeepAlive",
@@ -107,7 +107,7 @@ final class LeaseService {
             final ApiCall<?> call, final LeaseTimeToLiveRequest request) {
         call.markReadOnly();
         final LeaseKeys keys = new LeaseKeys(request, request.keys() ? SpooledList.ofBytes(call.memory()) : List.of());
-        return QueryLoop.run(store.as(call.token()), ReadMode.LINEARIZABLE, keys)
+        return QueryLoop.run(store.of(call), ReadMode.LINEARIZABLE, keys)
                 .thenApply(done -> Objects.requireNonNull(keys.answer));
     }
 
@@ -115,7 +115,7 @@ final class LeaseService {
         call.markReadOnly();
         final CallMemory memory = call.memory();
         final AllLeases leases = new AllLeases(memory);
-        return QueryLoop.run(store.as(call.token()), ReadMode.LINEARIZABLE, leases)
+        return QueryLoop.run(store.of(call), ReadMode.LINEARIZABLE, leases)
                 .thenCompose(done -> memory.process(leases::answer));
     }
 

@@ -38,12 +38,12 @@ final class LockService {
                         PATH + "unlock",
                         UnlockRequest.class,
                         UnlockResponse.class,
-                        (call, request) -> unlock(access.as(call.token()), request)));
+                        (call, request) -> unlock(access.of(call), request)));
     }
 
     private CompletableFuture<LockResponse> lock(final ApiCall<?> call, final LockRequest request) {
         call.expectLongWait();
-        final Locks locks = new Locks(access, source, call.token());
+        final Locks locks = Locks.of(call, access, source);
         return ApiMethod.cancelling(
                 locks.acquire(request.name(), request.lease(), new byte[0]),
                 own -> new LockResponse(headers.at(Math.max(store.revision(), locks.enteredRevision())), own.key()));

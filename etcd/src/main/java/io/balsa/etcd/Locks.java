@@ -44,13 +44,23 @@ final class Locks {
     private final StoreAccess store;
     private final ClientWatches source;
     private final @Nullable String login;
+    private final Runnable onWait;
     private volatile long enteredRevision;
 
     /** @param login token of the client, or null */
     Locks(final StoreAccess access, final ClientWatches source, final @Nullable String login) {
+        this(access, source, login, () -> {});
+    }
+
+    private Locks(final StoreAccess access, final ClientWatches source, final @Nullable String login, final Runnable onWait) {
+        this.onWait = onWait;
         store = access.as(login);
         this.login = login;
         this.source = source;
+    }
+
+    static Locks of(final ApiCall<?> call, final StoreAccess access, final ClientWatches source) {
+        return new Locks(access.beginning(call), source, call.token(), call::onEndlessWait);
     }
 
     /**
@@ -167,6 +177,7 @@ final class Locks {
             if (older.records().isEmpty()) {
                 return CompletableFuture.completedFuture(null);
             }
+            onWait.run();
             final CompletableFuture<Void> changed = new CompletableFuture<>();
             final KvRange previous = KvRange.key(older.records().get(0).key());
             final ClientWatches.Handle watch =

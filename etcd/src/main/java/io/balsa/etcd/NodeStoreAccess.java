@@ -17,16 +17,20 @@ import io.balsa.kv.protocol.KvLogins;
 import io.balsa.kv.protocol.KvResponses;
 import io.balsa.monitoring.Logs;
 import io.balsa.node.RaftNode;
-import java.nio.charset.StandardCharsets;
+import io.netty.util.concurrent.DefaultThreadFactory;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Sends requests to the replicated store through the node of this process. Commands go to the current leader, which may be another node.
@@ -37,18 +41,24 @@ import org.agrona.concurrent.UnsafeBuffer;
 final class NodeStoreAccess implements StoreAccess, AutoCloseable {
     private static final System.Logger LOGGER = Logs.named(EtcdGateway.class.getName());
     /** The timeout of a request. etcd has the same value with its default election timeout. */
-    private static final Duration TIMEOUT = Duration.ofSeconds(7);
+    static final Duration TIMEOUT = Duration.ofSeconds(7);
 
-    private static final int MAX_OUTSTANDING = 1 << 12;
-    private static final int RETAINED_BYTES = 16 << 20;
-
+    private static final byte[] NOTHING = {};
     private static final long RETRY_NS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final long CLOSE_TIMEOUT_MS = 1000;
     private static final long PROBE_WAIT_MS = 800;
 
     private final RaftNode node;
     private final BalsaClient client;
-    private final AtomicInteger outstanding = new AtomicInteger();
+    private final ScheduledThreadPoolExecutor timer =
+            new ScheduledThreadPoolExecutor(1, new DefaultThreadFactory("balsa-etcd-deadlines", true));
+    private final StoreQueue commands = newQueue();
+    private final StoreQueue queries = newQueue();
+    /** Local queries need no leader, so they must not wait behind the others. */
+    private final StoreQueue localQueries = newQueue();
+    /** Number of answers whose callbacks are running, and may send further requests. */
+    private final AtomicInteger completing = new AtomicInteger();
+
     private final AtomicLong failedCommands = new AtomicLong();
     /** Completes when the store's history is turned on. */
     private final CompletableFuture<Void> history = new CompletableFuture<>();
@@ -61,15 +71,45 @@ final class NodeStoreAccess implements StoreAccess, AutoCloseable {
                 .node(node)
                 .readFrom(node.config().self().clientAddress())
                 .defaultTimeout(TIMEOUT)
-                .maxOutstanding(MAX_OUTSTANDING)
-                .retainedBytes(RETAINED_BYTES)
+                .maxOutstanding(StoreQueue.MAX_SENT)
+                .retainedBytes(StoreQueue.MAX_SENT_BYTES)
                 .build());
+        timer.setRemoveOnCancelPolicy(true);
+        timer.setRejectedExecutionHandler(new ThreadPoolExecutor.DiscardPolicy());
+    }
+
+    private StoreQueue newQueue() {
+        return new StoreQueue(System::nanoTime, (task, delayNs) -> timer.schedule(task, delayNs, TimeUnit.NANOSECONDS), this::refusal);
+    }
+
+    private StatusException refusal() {
+        return (node.status().leaderId() == 0 ? EtcdError.NO_LEADER : EtcdError.TOO_MANY_REQUESTS).exception();
+    }
+
+    @Override
+    public StoreAccess beginning(final ApiCall<?> call) {
+        final AtomicReference<@Nullable ApiCall<?>> first = new AtomicReference<>(call);
+        return new StoreAccess() {
+            @Override
+            public CompletableFuture<byte[]> command(final byte[] command) {
+                return NodeStoreAccess.this.command(command, first.getAndSet(null));
+            }
+
+            @Override
+            public CompletableFuture<byte[]> query(final byte[] query, final ReadMode mode) {
+                return send(query, mode, first.getAndSet(null));
+            }
+        };
     }
 
     /** Sends a command. The command first waits until the store's history is turned on, because clients of etcd expect a history. */
     @Override
     public CompletableFuture<byte[]> command(final byte[] command) {
-        return history.isDone() ? send(command) : awaitHistory().thenCompose(done -> send(command));
+        return command(command, null);
+    }
+
+    private CompletableFuture<byte[]> command(final byte[] command, final @Nullable ApiCall<?> call) {
+        return history.isDone() ? send(command, null, call) : awaitHistory().thenCompose(done -> send(command, null, call));
     }
 
     private CompletableFuture<Void> awaitHistory() {
@@ -160,7 +200,7 @@ final class NodeStoreAccess implements StoreAccess, AutoCloseable {
     private record WithoutHistory(NodeStoreAccess store) implements StoreAccess {
         @Override
         public CompletableFuture<byte[]> command(final byte[] command) {
-            return store.send(command);
+            return store.send(command, null, null);
         }
 
         @Override
@@ -169,15 +209,17 @@ final class NodeStoreAccess implements StoreAccess, AutoCloseable {
         }
     }
 
-    private CompletableFuture<byte[]> send(final byte[] command) {
-        final Reply reply = new Reply(true);
-        return reply.orRefused(client.offerCommand(new UnsafeBuffer(command), 0, command.length, 0, reply));
+    /** @param mode null for a command */
+    private CompletableFuture<byte[]> send(final byte[] bytes, final @Nullable ReadMode mode, final @Nullable ApiCall<?> call) {
+        final StoreQueue queue = mode == null ? commands : mode.isLocal() ? localQueries : queries;
+        final Reply reply = new Reply(queue, bytes, mode, call);
+        queue.add(reply);
+        return reply;
     }
 
     @Override
     public CompletableFuture<byte[]> query(final byte[] query, final ReadMode mode) {
-        final Reply reply = new Reply(false);
-        return reply.orRefused(client.offerQuery(new UnsafeBuffer(query), 0, query.length, mode, 0, reply));
+        return send(query, mode, null);
     }
 
     /** Returns how many commands the cluster has rejected, or has not answered in time. */
@@ -188,31 +230,49 @@ final class NodeStoreAccess implements StoreAccess, AutoCloseable {
     /** Waits until all requests are answered, including those that their callbacks send. Gives up after a second. */
     void awaitReplies() {
         final long endNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(CLOSE_TIMEOUT_MS);
-        while (outstanding.get() > 0 && System.nanoTime() - endNs < 0) {
+        while (isBusy() && System.nanoTime() - endNs < 0) {
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1));
         }
     }
 
+    private boolean isBusy() {
+        return !commands.isIdle() || !queries.isIdle() || !localQueries.isIdle() || completing.get() > 0;
+    }
+
     @Override
     public void close() {
+        timer.shutdownNow();
         client.close();
     }
 
     /** A future that the Balsa client completes with the result of a request. */
-    private final class Reply extends CompletableFuture<byte[]> implements ReplyHandler {
-        private final boolean isCommand;
+    private final class Reply extends StoreQueue.Request implements ReplyHandler {
+        private final StoreQueue queue;
+        private final @Nullable ReadMode mode;
+        private byte[] request;
 
-        Reply(final boolean isCommand) {
-            this.isCommand = isCommand;
-            outstanding.incrementAndGet();
+        Reply(final StoreQueue queue, final byte[] request, final @Nullable ReadMode mode, final @Nullable ApiCall<?> call) {
+            super(request.length, call);
+            this.queue = queue;
+            this.request = request;
+            this.mode = mode;
         }
 
-        Reply orRefused(final boolean isTaken) {
-            if (!isTaken) {
-                outstanding.decrementAndGet();
-                completeExceptionally(EtcdError.TOO_MANY_REQUESTS.exception());
+        @Override
+        void send() {
+            final UnsafeBuffer bytes = new UnsafeBuffer(request);
+            // The client copies the bytes, and only a query is ever sent again.
+            request = mode == null ? NOTHING : request;
+            try {
+                final boolean isTaken = mode == null
+                        ? client.offerCommand(bytes, 0, bytes.capacity(), 0, this)
+                        : client.offerQuery(bytes, 0, bytes.capacity(), mode, 0, this);
+                if (!isTaken) {
+                    queue.onFailure(this, EtcdError.STOPPED.exception(), false);
+                }
+            } catch (final OutOfMemoryError e) {
+                queue.onFailure(this, EtcdError.TOO_MANY_REQUESTS.exception(), false);
             }
-            return this;
         }
 
         @Override
@@ -222,19 +282,23 @@ final class NodeStoreAccess implements StoreAccess, AutoCloseable {
                 final DirectBuffer buffer,
                 final int offset,
                 final int length) {
+            completing.incrementAndGet();
             try {
-                final byte[] bytes = new byte[length];
-                buffer.getBytes(offset, bytes);
                 if (status == ResponseStatus.OK) {
-                    complete(bytes);
+                    queue.onAnswer(this, mode != null, length, () -> {
+                        final byte[] bytes = new byte[length];
+                        buffer.getBytes(offset, bytes);
+                        return bytes;
+                    });
                 } else {
-                    failedCommands.addAndGet(isCommand ? 1 : 0);
-                    completeExceptionally(failure(status, new String(bytes, StandardCharsets.UTF_8)));
+                    failedCommands.addAndGet(mode == null ? 1 : 0);
+                    queue.onFailure(
+                            this,
+                            failure(status, buffer.getStringWithoutLengthUtf8(offset, length)),
+                            status == ResponseStatus.NOT_LEADER || status == ResponseStatus.OUTCOME_UNKNOWN);
                 }
-            } catch (final OutOfMemoryError e) {
-                completeExceptionally(e);
             } finally {
-                outstanding.decrementAndGet();
+                completing.decrementAndGet();
             }
         }
 

@@ -39,8 +39,6 @@ final class Renewals implements ApiCall.Listener<LeaseKeepAliveRequest> {
     /** Heap for a waiting id, with the spare capacity of the list. */
     private static final int WAITING_BYTES = 2 * Long.BYTES;
 
-    private static final Executor LATER = CompletableFuture.delayedExecutor(50, TimeUnit.MILLISECONDS, Runnable::run);
-
     static final long UNKNOWN_TTL = Long.MAX_VALUE;
     /** The wait for a leader if the stream has renewed no lease yet. An election is shorter. */
     private static final long FIRST_PATIENCE_MS = 1000;
@@ -166,9 +164,6 @@ final class Renewals implements ApiCall.Listener<LeaseKeepAliveRequest> {
     /** Completes when a rejected batch should be tried again, or fails if the stream must end. */
     private synchronized CompletionStage<Void> prepareRetry(final int count, final Throwable failure) {
         final Status status = EtcdError.statusOf(failure);
-        if (status.equals(EtcdError.TOO_MANY_REQUESTS.status())) {
-            return CompletableFuture.runAsync(() -> {}, LATER);
-        }
         // The store rejects a batch as a whole, for example if one lease is foreign. Smaller batches renew the leases
         // before that one.
         if (count > 1

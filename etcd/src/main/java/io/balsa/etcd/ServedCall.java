@@ -32,6 +32,7 @@ abstract class ServedCall<A extends Record> implements ApiCall<A> {
     private boolean isCounted;
     private boolean isReadOnly;
     private volatile boolean hasEnded;
+    private volatile @Nullable Runnable onEnd;
     private volatile @Nullable CallMemory collected;
 
     /** The answer of a unary call. It is sent together with the end of the call. */
@@ -91,6 +92,24 @@ abstract class ServedCall<A extends Record> implements ApiCall<A> {
     @Override
     public final boolean hasEnded() {
         return hasEnded || isCancelled();
+    }
+
+    @Override
+    public final void whenEnded(final Runnable task) {
+        onEnd = task;
+        if (hasEnded) {
+            task.run();
+        }
+    }
+
+    @Override
+    public final boolean hasRoomFor(final int answerBytes) {
+        return answerBytes <= SHORT_ANSWER_BYTES || !isUnary() || limits.hasRoomForRead(answerBytes, hasUnsentAnswers());
+    }
+
+    /** Returns whether earlier answers still wait to be sent on the connection. */
+    boolean hasUnsentAnswers() {
+        return false;
     }
 
     final boolean isUnary() {
@@ -169,6 +188,10 @@ abstract class ServedCall<A extends Record> implements ApiCall<A> {
     /** Releases what the call has collected. The call sends nothing more. */
     final void release() {
         tryEnd();
+        final Runnable task = onEnd;
+        if (task != null) {
+            task.run();
+        }
         final CallMemory memory = collected;
         if (memory != null) {
             memory.release();

@@ -40,6 +40,16 @@ interface StoreAccess {
         return token == null ? this : wrapping(this, Tokens.parse(token));
     }
 
+    /** Returns an object whose first request begins a call, see {@link StoreQueue}. */
+    default StoreAccess beginning(final ApiCall<?> call) {
+        return this;
+    }
+
+    /** Returns an object that sends the requests of a call, as its user. */
+    default StoreAccess of(final ApiCall<?> call) {
+        return beginning(call).as(call.token());
+    }
+
     /** Returns the token that the store expects in place of a client's token, see {@link RetiredTokens}. */
     default byte[] tokenFor(final byte[] token) {
         return token;

@@ -7,6 +7,8 @@ import io.balsa.etcd.WatchMessages.FilterType;
 import io.balsa.etcd.WatchMessages.WatchCreateRequest;
 import io.balsa.etcd.WatchMessages.WatchResponse;
 import io.balsa.etcd.call.Status;
+import io.balsa.etcd.protobuf.BinaryWriter;
+import io.balsa.etcd.protobuf.MessageType;
 import io.balsa.kv.KvChange;
 import io.balsa.kv.KvRecord;
 import java.util.ArrayList;
@@ -155,18 +157,23 @@ final class Watch implements ClientWatches.Watcher {
     private List<WatchResponse> responses(final List<Event> events, final long revision) {
         final List<WatchResponse> responses = new ArrayList<>();
         int first = 0;
-        int length = 0;
+        final int emptyLength = request.fragment() ? encodedLength(response(List.of(), revision, true)) : 0;
+        int length = emptyLength;
         for (int i = 0; request.fragment() && i < events.size(); i++) {
-            final int eventLength = length(events.get(i));
-            if (i > first && length + eventLength > maxResponseBytes) {
+            final int eventLength = encodedLength(response(events.subList(i, i + 1), revision, true)) - emptyLength;
+            if (i > first && length + eventLength >= maxResponseBytes) {
                 responses.add(response(events.subList(first, i), revision, true));
                 first = i;
-                length = 0;
+                length = emptyLength;
             }
             length += eventLength;
         }
         responses.add(response(events.subList(first, events.size()), revision, false));
         return responses;
+    }
+
+    private static int encodedLength(final WatchResponse response) {
+        return BinaryWriter.toBytes(MessageType.of(WatchResponse.class), response).length;
     }
 
     private static int length(final Event event) {

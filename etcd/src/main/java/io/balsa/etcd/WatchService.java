@@ -51,7 +51,7 @@ final class WatchService {
     private WatchStream open(final ApiCall<WatchResponse> call) {
         final WatchStream stream = new WatchStream(
                 call,
-                access.as(call.token()),
+                access.of(call),
                 source,
                 store::revision,
                 headers,

@@ -6,7 +6,7 @@
  *     HttpDetector   sends each connection to gRPC or to HTTP/1.1
  *     GrpcCalls      methods over gRPC; the package grpc implements the protocol
  *     HttpCalls      methods as JSON, also over WebSocketRequests, and pages such as /health
- *       HttpBodies, HttpAnswers   count the bytes of one connection
+ *       HttpBodies, HttpAnswers   count the bytes of one connection; HttpPacer stops reading while it must wait
  *   ApiMethod        one method of etcd's API: names, types of its messages, handler
  *     ApiCall        one call, over gRPC or HTTP
  *     ServedCall     finds memory for its answer, and ends it; the package memory has the limits
@@ -25,6 +25,7 @@
  *   ClientWatches    the changes for watches and locks, checked against the rights of each client
  *   ClientAccess     keeps the commands of unknown clients out of the log, and extends tokens
  *   NodeStoreAccess  access to the store, through the node of this process
+ *     StoreQueue     the requests that wait for it; Admission decides which are sent
  * </pre>
  *
  * <p>The gateway only translates. The replicated store in {@code io.balsa.kv} has the data and all rules.

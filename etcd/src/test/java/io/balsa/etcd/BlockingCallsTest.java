@@ -1,7 +1,6 @@
 package io.balsa.etcd;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.testing.Spin;
 import java.util.ArrayList;
@@ -13,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 final class BlockingCallsTest {
     @Test
-    void shouldRefuseCallsWhenFullAndDiscardCancelledOnes() {
+    void shouldLetABurstWaitAndDiscardCancelledCalls() {
         final CompletableFuture<Integer> gate = new CompletableFuture<>();
         final Semaphore runs = new Semaphore(0);
         final Supplier<Integer> task = () -> {
@@ -22,10 +21,10 @@ final class BlockingCallsTest {
         };
         try (BlockingCalls calls = new BlockingCalls("test")) {
             final List<CompletableFuture<Integer>> results = new ArrayList<>();
-            while (results.size() < BlockingCalls.THREADS + BlockingCalls.MAX_WAITING) {
+            while (results.size() < 5000) {
                 results.add(calls.submit(task));
             }
-            assertThatThrownBy(() -> results.add(calls.submit(task))).hasMessageContaining("too many requests");
+
 
             results.remove(BlockingCalls.THREADS).cancel(false);
             results.add(calls.submit(task));

@@ -9,6 +9,7 @@ import io.balsa.etcd.KvMessages.RangeResponse;
 import io.balsa.etcd.call.CallKind;
 import io.balsa.etcd.call.Status;
 import io.balsa.etcd.memory.MessageMemory;
+import io.balsa.etcd.memory.RequestTurns;
 import io.balsa.testing.Slow;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -184,15 +185,19 @@ final class HttpCallsTest implements ApiCall.Listener<RangeRequest> {
     }
 
     @Test
-    void shouldRejectALongBodyAndServeTheNextRequestWhenMemoryIsFull() {
-        memory.requests().add(ROOM_BYTES);
+    void shouldLetALongBodyWaitForItsTurn() {
+        final RequestTurns.Turn other = memory.turns().ask(this, ROOM_BYTES, () -> {});
 
         post("/unary", ROOM_BYTES);
-        post("/unary", 2);
+        assertThat(calls).isEmpty();
+        assertThat(channel.config().isAutoRead()).isFalse();
+
+        other.close();
+        channel.runPendingTasks();
         answer(SEVEN);
 
-        memory.requests().add(-ROOM_BYTES);
-        assertThat(sent()).containsSubsequence("HTTP/1.1 429", "HTTP/1.1 200");
+        assertThat(sent()).startsWith("HTTP/1.1 200");
+        assertThat(channel.config().isAutoRead()).isTrue();
     }
 
     @Slow
@@ -206,9 +211,10 @@ final class HttpCallsTest implements ApiCall.Listener<RangeRequest> {
                     + " ".repeat(length));
         }
 
-        assertThat(memory.usedBytes()).isBetween((long) ROOM_BYTES, 2L * ROOM_BYTES);
+        assertThat(memory.usedBytes()).isLessThan(ROOM_BYTES);
+        assertThat(channel.config().isAutoRead()).isFalse();
         answer(SEVEN);
-        assertThat(sent()).contains("HTTP/1.1 200", "connection: close");
+        assertThat(sent()).contains("HTTP/1.1 200").doesNotContain("connection: close");
     }
 
     @Test

@@ -134,7 +134,7 @@ final class ManyClientsTest {
     }
 
     @Test
-    void shouldRejectLongReadsButNoWritesWhenAnswersAreNotRead() throws Exception {
+    void shouldRejectLongReadsAtTheirDeadlinesButNoWritesWhenAnswersAreNotRead() throws Exception {
         put(SHARED, 1 << 20);
         final byte[] read =
                 RawClient.framed(RangeRequest.newBuilder().setKey(SHARED).build());
@@ -142,9 +142,9 @@ final class ManyClientsTest {
         // Ten at a time, because on a busy machine the last of hundreds would time out.
         final int burst = 10;
         int id = 1;
-        for (int rejected = 0; rejected < 250; ) {
+        for (int rejected = 0; rejected < 50; ) {
             for (int i = 0; i < burst; i++, id += 2) {
-                stalled.open(id, "KV/Range");
+                stalled.open(id, "KV/Range", "application/grpc", "grpc-timeout", "500m");
                 stalled.send(DATA, Http2Flags.END_STREAM, id, read);
             }
             for (int i = 0; i < burst; i++) {

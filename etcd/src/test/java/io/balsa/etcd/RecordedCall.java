@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <A> type of the answers
  */
-final class RecordedCall<A> implements ApiCall<A> {
+class RecordedCall<A> implements ApiCall<A> {
     final List<A> answers = new Vector<>();
     final CompletableFuture<Status> result = new CompletableFuture<>();
     volatile boolean isReady = true;

@@ -38,7 +38,6 @@ final class RenewalsTest implements StoreAccess {
     private final Renewals renewals = new Renewals(call, this, Headers::nested, () -> true);
     private volatile CompletableFuture<Void> gate = new CompletableFuture<>();
     private final AtomicInteger commands = new AtomicInteger();
-    private int refusals;
 
     @BeforeAll
     static void start() {
@@ -88,16 +87,6 @@ final class RenewalsTest implements StoreAccess {
     }
 
     @Test
-    void shouldTryAgainWhenTheNodeHasTooManyRequests() throws Exception {
-        refusals = 1;
-
-        send(LongStream.of(7, 7));
-
-        assertThat(call.result.get()).isEqualTo(Status.OK);
-        assertThat(answeredIds()).containsExactly(7, 7);
-    }
-
-    @Test
     void shouldEndTheStreamWhenARenewalOfAShortLeaseGetsNoAnswer() throws Exception {
         Spin.join(store.command(KvLeaseLayout.grant(COUNT + 1, 900)));
         gate.complete(null);
@@ -120,9 +109,7 @@ final class RenewalsTest implements StoreAccess {
 
     @Override
     public CompletableFuture<byte[]> command(final byte[] command) {
-        if (commands.incrementAndGet() <= refusals) {
-            return CompletableFuture.failedFuture(EtcdError.TOO_MANY_REQUESTS.exception());
-        }
+        commands.incrementAndGet();
         for (int at = KvRequestLayout.HEADER_LENGTH; at < command.length; at += Long.BYTES) {
             if (new UnsafeBuffer(command).getLong(at) == FOREIGN) {
                 final byte[] denial = new byte[64];

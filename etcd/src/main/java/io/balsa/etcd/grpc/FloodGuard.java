@@ -16,6 +16,9 @@ final class FloodGuard {
 
     static final int IDLE_FRAME_COST = 4;
 
+    /** Number of frames that may still be on their way when the server ends calls, or stops accepting them. */
+    static final int MAX_IN_FLIGHT = 1 << 15;
+
     private static final long NS_PER_CREDIT = TimeUnit.MILLISECONDS.toNanos(1);
 
     /** A client that has waited this long for an answer may cancel its call for free. */
@@ -64,7 +67,7 @@ final class FloodGuard {
     }
 
     void onCallEnded() {
-        lateResets = Math.min(GrpcConnection.MAX_STREAMS, lateResets + 1);
+        lateResets = Math.min(MAX_IN_FLIGHT, lateResets + 1);
     }
 
     /** Returns whether the connection must accept no more calls. */
@@ -74,7 +77,7 @@ final class FloodGuard {
 
     /** Returns whether the flood goes on, so that the connection must not even wait for its running calls. */
     boolean isOverrun() {
-        return credit < -GrpcConnection.MAX_STREAMS;
+        return credit < -MAX_IN_FLIGHT;
     }
 
     private void spend(final int cost) {

@@ -1,6 +1,7 @@
 package io.balsa.etcd.grpc;
 
 import io.balsa.etcd.call.Status;
+import io.balsa.etcd.memory.RequestTurns;
 import io.balsa.monitoring.Logs;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -25,6 +26,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import org.agrona.concurrent.NanoClock;
 import org.jspecify.annotations.Nullable;
 
@@ -36,12 +38,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class GrpcConnection extends ByteToMessageDecoder {
     /**
-     * Flow-control window: the number of bytes that a client may send before it must wait. It applies to each stream and to the connection.
-     * The server reads all bytes immediately.
+     * Flow-control window: the number of bytes that a client may send before it must wait. It applies to the connection, and to each call
+     * with a stream of requests. The server reads all bytes immediately.
      */
     static final int WINDOW_BYTES = 4 << 20;
 
-    static final int MAX_STREAMS = 1 << 15;
+    /** The window of a new call: one full frame of a request. A longer request needs one of the {@link RequestTurns}. */
+    static final int FIRST_WINDOW_BYTES = FrameWriter.MAX_PAYLOAD_BYTES + MessageAssembler.PREFIX_LENGTH;
 
     /**
      * After its last call, a stopping connection gives the client this time to close first. If a frame arrives at a closed socket, the
@@ -51,7 +54,6 @@ final class GrpcConnection extends ByteToMessageDecoder {
 
     private static final System.Logger LOGGER = Logs.named(GrpcServer.class.getName());
     private static final AsciiString GRPC = AsciiString.cached("application/grpc");
-    private static final int FEW_CALLS = 8;
     private static final int MAX_HEADER_BYTES = 8 << 10;
 
     /**
@@ -72,6 +74,10 @@ final class GrpcConnection extends ByteToMessageDecoder {
     final FrameWriter frames;
     final SendScheduler scheduler;
     final FloodGuard floods;
+    final OpenCalls calls;
+    /** Length of the unsent answers of all calls. Any thread may read it. */
+    final AtomicLong unsentBytes = new AtomicLong();
+
     private final NanoClock clock;
     private final GrpcServer server;
     final Channel channel;
@@ -83,6 +89,9 @@ final class GrpcConnection extends ByteToMessageDecoder {
     private int receivedBytes;
     private volatile int initialWindowBytes = Http2CodecUtil.DEFAULT_WINDOW_SIZE;
     private int lastAcceptedId;
+    /** Number of changed limits that the client has not acknowledged yet. */
+    private int unconfirmedLimits;
+
     private boolean isStopping;
     private boolean hasEnded;
 
@@ -93,6 +102,19 @@ final class GrpcConnection extends ByteToMessageDecoder {
         frames = new FrameWriter(channel);
         scheduler = new SendScheduler(channel, frames);
         floods = new FloodGuard(clock);
+        calls = new OpenCalls(server.memory.openCalls(), server::connectionCount, this::announce, (task, delayNs) -> {
+            if (!hasEnded) {
+                final Future<?> unused = schedule(task, delayNs);
+            }
+        });
+    }
+
+    private void announce(final int maxStreams) {
+        if (!hasEnded) {
+            unconfirmedLimits++;
+            frames.settings(new Http2Settings().maxConcurrentStreams(maxStreams));
+            scheduler.schedule();
+        }
     }
 
     long nanoTime() {
@@ -152,11 +174,6 @@ final class GrpcConnection extends ByteToMessageDecoder {
         return initialWindowBytes;
     }
 
-    /** Returns whether the client has so few calls that they are accepted even without memory for open calls. */
-    boolean hasFewCalls() {
-        return streams.size() <= FEW_CALLS;
-    }
-
     boolean isWritable() {
         return channel.isWritable();
     }
@@ -197,8 +214,8 @@ final class GrpcConnection extends ByteToMessageDecoder {
     @Override
     public void handlerAdded(final ChannelHandlerContext context) {
         frames.settings(new Http2Settings()
-                .maxConcurrentStreams(MAX_STREAMS)
-                .initialWindowSize(WINDOW_BYTES)
+                .maxConcurrentStreams(calls.firstLimit())
+                .initialWindowSize(FIRST_WINDOW_BYTES)
                 .maxHeaderListSize(MAX_HEADER_BYTES));
         frames.windowUpdate(0, WINDOW_BYTES);
         frames.flush();
@@ -269,7 +286,7 @@ final class GrpcConnection extends ByteToMessageDecoder {
 
     private void open(final int id, final Http2Headers headers) {
         lastStreamId = id;
-        if (isStopping || floods.isFlooded() || streams.size() >= MAX_STREAMS) {
+        if (isStopping || floods.isFlooded()) {
             floods.onProvokedReset();
             frames.reset(id, Http2Error.REFUSED_STREAM);
             return;
@@ -404,7 +421,11 @@ final class GrpcConnection extends ByteToMessageDecoder {
 
         @Override
         public void onSettingsAckRead(final ChannelHandlerContext context) {
-            floods.onIdleFrame();
+            if (unconfirmedLimits > 0) {
+                unconfirmedLimits--;
+            } else {
+                floods.onIdleFrame();
+            }
         }
 
         @Override

@@ -12,7 +12,7 @@ import org.agrona.concurrent.NanoClock;
 /**
  * Serves gRPC on connections.
  *
- * <p>The memory for messages is limited. While that memory is used up, long requests are rejected, and an answer is sent only if its client
+ * <p>The memory for messages is limited. While that memory is used up, long requests wait, and an answer is sent only if its client
  * can receive it at once. When half of the memory is used, {@link #sweep} ends the stalled calls that hold memory. A call is stalled if its
  * client makes no progress.
  *
@@ -61,6 +61,10 @@ public final class GrpcServer {
     public void serve(final Channel channel, final NanoClock clock) {
         channels.add(channel);
         channel.pipeline().addLast(new GrpcConnection(this, channel, clock));
+    }
+
+    int connectionCount() {
+        return channels.size();
     }
 
     /**

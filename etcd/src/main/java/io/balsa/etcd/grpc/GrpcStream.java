@@ -1,12 +1,14 @@
 package io.balsa.etcd.grpc;
 
 import io.balsa.etcd.call.Status;
+import io.balsa.etcd.call.StatusException;
 import io.balsa.etcd.memory.MessageMemory;
 import io.balsa.etcd.memory.MessageRoom;
 import io.balsa.etcd.memory.Spool;
 import io.balsa.monitoring.Logs;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
+import io.netty.handler.codec.http2.Http2CodecUtil;
 import io.netty.handler.codec.http2.Http2Error;
 import io.netty.handler.codec.http2.Http2Headers;
 import java.nio.ByteBuffer;
@@ -19,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * One call of gRPC.
  *
- * <p>Threading: any thread may call the public methods, except {@link #expectLongWait} and {@link #holdRequests}. All other methods run
+ * <p>Threading: any thread may call the public methods, except {@link #expectLongWait}, {@link #expectStream} and {@link #holdRequests}. All other methods run
  * on the thread of the connection. Answers are sent in the order in which they were passed to the stream.
  * Ownership: the stream keeps the bytes of an answer.
  */
@@ -88,6 +90,10 @@ public final class GrpcStream {
     private int receivedBytes;
     private long heldBytes;
     private long openBytes;
+    private int ownBytes;
+    private OpenCalls.@Nullable Kind kind;
+    private boolean isStream;
+    private boolean isWindowWide;
     private int countedBuffers;
     private boolean isClientDone;
 
@@ -175,6 +181,7 @@ public final class GrpcStream {
                 return;
             }
             longAnswer = answer;
+            count(MessageAssembler.PREFIX_LENGTH + (long) answer.lengthBytes());
             startAnswer(answer.lengthBytes());
             finish(Status.OK);
         });
@@ -228,6 +235,45 @@ public final class GrpcStream {
         }
     }
 
+    /**
+     * Declares that the call lasts until its client ends it, see {@link #expectLongWait}.
+     *
+     * @throws io.balsa.etcd.call.StatusException if there is no memory for such a call
+     */
+    public void expectStream() {
+        isStream = true;
+        requests.countAll();
+        countEndless();
+        expectLongWait();
+    }
+
+    /** Reports that the call now waits for another client. The call ends if there is no memory for such a wait. */
+    public void onEndlessWait() {
+        connection.execute(() -> {
+            try {
+                if (!isClosed && kind != OpenCalls.Kind.ENDLESS) {
+                    requests.endTurn();
+                    countEndless();
+                }
+            } catch (final StatusException e) {
+                abandon(e.status());
+            }
+        });
+    }
+
+    private void countEndless() {
+        countAs(OpenCalls.Kind.ENDLESS);
+        countOpen(ownBytes);
+        if (!connection.calls.hasRoomFor(OpenCalls.Kind.ENDLESS)) {
+            throw MessageMemory.refusal();
+        }
+    }
+
+    /** Returns whether answers of any call still wait to be sent on the connection. */
+    public boolean hasConnectionUnsentBytes() {
+        return connection.unsentBytes.get() > 0;
+    }
+
     /** Returns whether the call has ended without {@link #end}, for example because the client has cancelled it. */
     public boolean isCancelled() {
         return isCancelled;
@@ -261,11 +307,13 @@ public final class GrpcStream {
 
     void start(final int headerBytes) {
         try {
-            countOpen(CALL_BYTES + headerBytes);
             final CharSequence timeout = headers.get(GrpcTimeout.NAME);
             if (timeout != null) {
                 timeoutNs = GrpcTimeout.toNanos(timeout);
             }
+            ownBytes = CALL_BYTES + headerBytes;
+            countAs(timeout == null ? OpenCalls.Kind.WITHOUT_DEADLINE : OpenCalls.Kind.WITH_DEADLINE);
+            countRequest();
             listener = server.calls.apply(this);
         } catch (final RuntimeException e) {
             fail(e);
@@ -289,12 +337,10 @@ public final class GrpcStream {
             abandon(EXPIRED);
         }
         try {
+            countRequest();
             while (data.isReadable() && result == null) {
                 final byte[] request = requests.read(data);
                 if (request != null) {
-                    if (!isLongWaitExpected && request.length <= FrameWriter.MAX_PAYLOAD_BYTES) {
-                        countOpen(request.length);
-                    }
                     listener.onRequest(request);
                 }
             }
@@ -303,6 +349,8 @@ public final class GrpcStream {
                     throw Status.INTERNAL.withDescription("unexpected EOF").asRuntimeException();
                 }
                 listener.onLastRequest();
+            } else if (!isStream && result == null) {
+                requests.askForTurn(channel(), () -> connection.execute(this::widenWindow));
             }
         } catch (final RuntimeException e) {
             fail(e);
@@ -315,9 +363,23 @@ public final class GrpcStream {
     }
 
     private void acceptMore() {
-        if (receivedBytes >= GrpcConnection.WINDOW_BYTES / 2 && !isClientDone && heldBytes <= FEW_HELD_BYTES) {
+        if (!isStream || isClientDone || heldBytes > FEW_HELD_BYTES) {
+            return;
+        }
+        if (!isWindowWide && receivedBytes >= GrpcConnection.FIRST_WINDOW_BYTES / 2) {
+            widenWindow();
+        } else if (receivedBytes >= GrpcConnection.WINDOW_BYTES / 2) {
             connection.frames.windowUpdate(id, receivedBytes);
             receivedBytes = 0;
+        }
+    }
+
+    /** Lets the client send a request of any valid length, with a prefix and padding. */
+    private void widenWindow() {
+        if (!isClosed && !isClientDone) {
+            isWindowWide = true;
+            connection.frames.windowUpdate(id, isStream ? GrpcConnection.WINDOW_BYTES : 2 * server.maxMessageBytes);
+            connection.scheduler.schedule();
         }
     }
 
@@ -390,9 +452,9 @@ public final class GrpcStream {
         // several times before the stream's next turn to send.
         final boolean isHeldUp = queuedBytes > 0 && !connection.scheduler.canSend(this);
         final boolean isScarce = longAnswer == null ? room.isScarce() : memory().isScarceForSpools();
-        final boolean holdsRequests = heldBytes > 0 ? isHeldUp : requests.isWithinMessage();
+        final boolean holdsRequests = heldBytes > 0 ? isHeldUp : requests.isWithinMessage() && !requests.awaitsTurn();
         final boolean isInTheWay =
-                (isHeldUp && isScarce) || (holdsRequests && memory().requests().isScarce());
+                (isHeldUp && isScarce) || (holdsRequests && memory().isScarceForRequests());
         stillSweeps = isInTheWay ? stillSweeps + 1 : 0;
         if (isLongWaitExpected) {
             requests.age(MessageMemory.MOST_STILL_SWEEPS);
@@ -491,8 +553,8 @@ public final class GrpcStream {
         }
         requests.release();
         countHeld(-heldBytes);
-        memory().openCalls().add(-openBytes);
-        openBytes = 0;
+        countAs(null);
+        countOpen(0);
         answers.clear();
         countBuffers();
         if (longAnswer != null) {
@@ -521,12 +583,36 @@ public final class GrpcStream {
         }
     }
 
-    private void countOpen(final int bytes) {
-        if (memory().openCalls().isOverdrawn() && !connection.hasFewCalls()) {
+    private void countAs(final OpenCalls.@Nullable Kind newKind) {
+        if (kind != null) {
+            connection.calls.remove(kind);
+        }
+        kind = newKind;
+        if (newKind != null) {
+            connection.calls.add(newKind);
+        }
+    }
+
+    /**
+     * Counts the start of a single request. A call without a deadline counts its whole window until the request is complete, so that the
+     * {@link StreamLimit} does not grow on memory that is promised already.
+     */
+    private void countRequest() {
+        final OpenCalls.Kind counted = kind;
+        if (counted == null || counted == OpenCalls.Kind.ENDLESS) {
+            return;
+        }
+        final int promised = counted == OpenCalls.Kind.WITHOUT_DEADLINE && !isClientDone ? GrpcConnection.FIRST_WINDOW_BYTES : 0;
+        final int bytes = ownBytes + Math.clamp(receivedBytes, promised, Http2CodecUtil.DEFAULT_WINDOW_SIZE);
+        if (bytes > openBytes && !connection.calls.hasRoomFor(counted)) {
             throw MessageMemory.refusal();
         }
-        openBytes += bytes;
-        memory().openCalls().add(bytes);
+        countOpen(bytes);
+    }
+
+    private void countOpen(final int totalBytes) {
+        memory().openCalls().add(totalBytes - openBytes);
+        openBytes = totalBytes;
     }
 
     private void countBuffers() {
@@ -544,6 +630,7 @@ public final class GrpcStream {
     }
 
     private void count(final long bytes) {
+        connection.unsentBytes.addAndGet(bytes);
         if (bytes != 0 && longAnswer == null) {
             unsentBytes.addAndGet(bytes);
             room.add(bytes);

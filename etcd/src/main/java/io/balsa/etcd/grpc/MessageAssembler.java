@@ -1,8 +1,11 @@
 package io.balsa.etcd.grpc;
 
 import io.balsa.etcd.call.Status;
+import io.balsa.etcd.call.StatusException;
 import io.balsa.etcd.memory.MessageMemory;
+import io.balsa.etcd.memory.RequestTurns;
 import io.netty.buffer.ByteBuf;
+import io.netty.handler.codec.http2.Http2CodecUtil;
 import io.netty.handler.codec.http2.Http2Headers;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +37,11 @@ final class MessageAssembler {
 
     private int sweepsSinceComplete;
 
+    /** The call counts up to this many bytes of a request itself. */
+    private int freeBytes = Http2CodecUtil.DEFAULT_WINDOW_SIZE;
+
+    private RequestTurns.@Nullable Turn turn;
+
     MessageAssembler(final GrpcServer server, final Http2Headers headers) {
         this.server = server;
         this.headers = headers;
@@ -59,7 +67,8 @@ final class MessageAssembler {
         final int length = (int) prefix;
         final int part = Math.min(length - messageBytes, data.readableBytes());
         if (messageBytes + part > message.length) {
-            grow(Math.min(length, Math.max(messageBytes + part, 2 * message.length)), part < length);
+            final int needed = messageBytes + part;
+            grow(Math.min(length, needed <= freeBytes ? needed : Math.max(needed, 2 * message.length)), part < length);
         }
         data.readBytes(message, messageBytes, part);
         messageBytes += part;
@@ -70,6 +79,39 @@ final class MessageAssembler {
         sweepsSinceComplete = 0;
         forget();
         return whole;
+    }
+
+    /** Counts all bytes of unfinished requests from now on. */
+    void countAll() {
+        freeBytes = 0;
+    }
+
+    /**
+     * Asks for the memory of a request that has filled the first window of its call. A length alone gets no memory.
+     *
+     * @param onGranted called on any thread
+     */
+    void askForTurn(final Object connection, final Runnable onGranted) {
+        if (turn == null && messageBytes >= FrameWriter.MAX_PAYLOAD_BYTES) {
+            turn = server.memory.turns().ask(connection, (int) prefix, onGranted);
+        }
+    }
+
+    /** Returns whether the client cannot send the rest of its request yet. */
+    boolean awaitsTurn() {
+        return turn != null && !turn.isGranted();
+    }
+
+    private boolean hasTurn() {
+        return turn != null && turn.isGranted();
+    }
+
+    /** Lets other requests have the memory. */
+    void endTurn() {
+        if (turn != null) {
+            turn.close();
+            turn = null;
+        }
     }
 
     /** Returns whether a request has started but is not complete. */
@@ -91,6 +133,7 @@ final class MessageAssembler {
     void release() {
         forget();
         count(0);
+        endTurn();
     }
 
     private void forget() {
@@ -102,7 +145,7 @@ final class MessageAssembler {
 
     /** Grows the buffer only as the bytes arrive, so that a client cannot use up the memory by sending only a length. */
     private void grow(final int capacity, final boolean isCounted) {
-        if (isCounted) {
+        if (isCounted && capacity > freeBytes) {
             reserve(capacity);
         }
         message = Arrays.copyOf(message, capacity);
@@ -119,7 +162,7 @@ final class MessageAssembler {
     }
 
     private void reserve(final int bytes) {
-        if (server.memory.requests().isFull()) {
+        if (!hasTurn() && server.memory.requests().isFull()) {
             throw MessageMemory.refusal();
         }
         count(bytes);

@@ -6,6 +6,7 @@
  *   GrpcConnection     the frames of one client
  *     FrameWriter      the frames to that client
  *     SendScheduler    which stream may send next
+ *     OpenCalls        counts its calls, and announces the StreamLimit
  *     FloodGuard       limits resets, pings and empty frames
  *   GrpcStream         one call
  *     MessageAssembler its requests, from frames

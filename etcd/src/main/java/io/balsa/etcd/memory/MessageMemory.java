@@ -27,6 +27,7 @@ public final class MessageMemory {
     private final MessageRoom requests;
     private final MessageRoom streamAnswers;
     private final MessageRoom unaryAnswers;
+    private final RequestTurns turns;
     private final LongSupplier freeDirectBytes;
     private long directBytes;
 
@@ -46,6 +47,7 @@ public final class MessageMemory {
         requests = new MessageRoom(roomBytes, isHeapFull);
         streamAnswers = new MessageRoom(roomBytes, isHeapFull);
         unaryAnswers = new MessageRoom(roomBytes, isHeapFull);
+        turns = new RequestTurns(roomBytes / 2);
         this.freeDirectBytes = freeDirectBytes;
     }
 
@@ -64,6 +66,26 @@ public final class MessageMemory {
     /** Returns the memory of requests that are not answered yet. */
     public MessageRoom requests() {
         return requests;
+    }
+
+    /** Returns the queue in which long requests wait for their memory. */
+    public RequestTurns turns() {
+        return turns;
+    }
+
+    /** Returns whether stalled calls that hold requests must be ended. */
+    public boolean isScarceForRequests() {
+        return requests.isScarce() || turns.isAwaited();
+    }
+
+    /**
+     * Returns whether the answer to a read should be built now. While memory is scarce, the rest of it is for clients that have received their
+     * earlier answers.
+     */
+    public synchronized boolean hasRoomForRead(final int bytes, final boolean hasUnsentAnswers) {
+        // An answer is collected in one spool and encoded into another, and may be longer as JSON.
+        final boolean isDirectFull = directBytes > 0 && directBytes + 4L * bytes > freeDirectBytes.getAsLong() / 2;
+        return !unaryAnswers.isFull() && !isDirectFull && !(hasUnsentAnswers && isScarceForSpools());
     }
 
     /** Returns the memory of unsent answers of streams. */
@@ -96,7 +118,7 @@ public final class MessageMemory {
     public synchronized boolean startSweep() {
         scarceSweeps = Math.max(0, scarceSweeps - 1);
         // Streams may still wait because their memory was full earlier. A sweep wakes them.
-        return streamAnswers.takeWasFull() || streamAnswers.isScarce() || requests.isScarce() || isScarceForSpools();
+        return streamAnswers.takeWasFull() || streamAnswers.isScarce() || isScarceForRequests() || isScarceForSpools();
     }
 
     synchronized boolean tryTakeDirect(final int bytes) {

@@ -35,6 +35,11 @@ public final class MessageRoom {
         return true;
     }
 
+    /** Returns the normal limit. */
+    public long limitBytes() {
+        return limitBytes;
+    }
+
     long usedBytes() {
         return usedBytes.get();
     }

@@ -4,6 +4,7 @@
  * <pre>
  *   MessageMemory   all limits of one gateway
  *     MessageRoom   one limit on the heap
+ *     RequestTurns  long requests that wait for memory, in a FairQueue
  *   CallMemory      what one call holds while it collects a long answer
  *     Spool         a queue of bytes outside the heap
  * </pre>

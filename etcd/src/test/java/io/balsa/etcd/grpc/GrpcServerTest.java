@@ -160,20 +160,49 @@ final class GrpcServerTest implements GrpcStream.Listener {
     }
 
     @Test
-    void shouldAcceptLongRequestsBesideCallsThatWait() throws Exception {
+    void shouldLetLongRequestsWaitForTheirTurnsButNotForCallsThatWait() throws Exception {
         final GrpcStream campaign = open();
-        campaign.expectLongWait();
-        receiveLongRequest(campaign);
-
-        sweepSixTimes();
+        startLongRequest(campaign);
+        receive(DATA, Http2Flags.END_STREAM, campaign.id, new byte[1]);
+        campaign.onEndlessWait();
         final GrpcStream put = open();
-        receiveLongRequest(put);
+        startLongRequest(put);
+        receive(DATA, Http2Flags.END_STREAM, put.id, new byte[1]);
+        final GrpcStream waiting = open();
 
-        assertThat(campaign.isCancelled()).isFalse();
-        assertThat(put.isCancelled()).isFalse();
+        startLongRequest(waiting);
         sweepSixTimes();
-        receiveLongRequest(open());
-        assertThat(sent()).as("the node still has the put in memory").contains("too many requests");
+
+        assertThat(streams).noneMatch(GrpcStream::isCancelled);
+        assertThat(payloads(Http2FrameTypes.WINDOW_UPDATE)).as("the node still has the put in memory").hasSize(3);
+        put.end(null, Status.OK);
+        channel.runPendingTasks();
+        assertThat(payloads(Http2FrameTypes.WINDOW_UPDATE)).hasSize(4);
+    }
+
+    @Test
+    void shouldEndAStalledRequestWhileAnotherWaitsForItsTurn() throws Exception {
+        startLongRequest(open());
+        startLongRequest(open());
+
+        sweepSixTimes();
+
+        assertThat(streams).extracting(GrpcStream::isCancelled).containsExactly(true, false);
+    }
+
+    @Test
+    void shouldLowerTheLimitOfCallsWhenTheConnectionIsIdle() throws Exception {
+        final String first = payloads(Http2FrameTypes.SETTINGS).getFirst();
+        for (int i = 0; i < 200; i++) {
+            open("grpc-timeout", "1H").expectStream();
+        }
+        assertThat(first).doesNotContain(payloads(Http2FrameTypes.SETTINGS).getLast());
+
+        streams.forEach(this::cancel);
+        pass(1000);
+        pass(1000);
+
+        assertThat(first).contains(payloads(Http2FrameTypes.SETTINGS).getLast());
     }
 
     @Test
@@ -240,7 +269,7 @@ final class GrpcServerTest implements GrpcStream.Listener {
             throws Exception {
         open();
         final ByteBuf frames = Unpooled.buffer();
-        for (int i = 0; i <= FloodGuard.MAX_CREDIT + GrpcConnection.MAX_STREAMS; i++) {
+        for (int i = 0; i <= FloodGuard.MAX_CREDIT + FloodGuard.MAX_IN_FLIGHT; i++) {
             frames.writeInt(length << 8 | type).writeByte(flags).writeInt(id).writeZero(length);
         }
 
@@ -281,6 +310,7 @@ final class GrpcServerTest implements GrpcStream.Listener {
     void shouldLetAClientCancelAnyNumberOfCalls(final String kind) throws Exception {
         for (int i = 0; i <= FloodGuard.MAX_CREDIT; i++) {
             final GrpcStream stream = open();
+            receive(DATA, Http2Flags.END_STREAM, stream.id, new byte[0]);
             if (kind.equals("answered")) {
                 stream.send(new byte[1]);
                 channel.runPendingTasks();
@@ -299,6 +329,7 @@ final class GrpcServerTest implements GrpcStream.Listener {
     @Test
     void shouldGiveNoWindowWhileTheListenerHoldsManyRequests() throws Exception {
         final GrpcStream stream = open();
+        stream.expectStream();
         stream.holdRequests(ROOM_BYTES);
         final int length = FrameWriter.MAX_PAYLOAD_BYTES;
         for (int sent = 0; sent < GrpcConnection.WINDOW_BYTES / 2; sent += length) {
@@ -389,14 +420,11 @@ final class GrpcServerTest implements GrpcStream.Listener {
         return streams.get(streams.size() - 1);
     }
 
-    private void receiveLongRequest(final GrpcStream stream) {
-        receive(
-                DATA,
-                0,
-                stream.id,
-                ByteBufUtil.getBytes(
-                        Unpooled.buffer().writeByte(0).writeInt(ROOM_BYTES).writeByte(0)));
-        receive(DATA, Http2Flags.END_STREAM, stream.id, new byte[ROOM_BYTES - 1]);
+    /** Fills the first window of a call. One byte of the request is still missing. */
+    private void startLongRequest(final GrpcStream stream) {
+        receive(DATA, 0, stream.id, ByteBuffer.allocate(5).putInt(1, ROOM_BYTES).array());
+        receive(DATA, 0, stream.id, new byte[ROOM_BYTES - 1]);
+        channel.runPendingTasks();
     }
 
     private void receive(final int type, final int flags, final int id, final byte[] payload) {
