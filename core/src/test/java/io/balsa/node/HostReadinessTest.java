@@ -82,9 +82,9 @@ class HostReadinessTest extends CountingHosts {
         begin("*");
         hosts.create(IntStream.of(2), 2, 3);
         Spin.poll(() -> hosts.inventory(1).holdersOf(2).count() == 2);
+        hosts.create(IntStream.of(0, 1), 1);
         hosts.stop(2);
         empty(3);
-        hosts.create(IntStream.of(0, 1), 1, 3);
 
         awaitPage(3, LACKS_GROUP_2);
         HostAdmin.of(ClientConfig.of(hosts.clientAddresses())).remove(2, 1, 2, 3);

@@ -1,6 +1,7 @@
 package io.balsa.node.host;
 
 import io.balsa.client.hosts.HostCall;
+import io.balsa.client.hosts.Inventory;
 import io.balsa.client.hosts.Standing;
 import io.balsa.client.hosts.Standing.Kind;
 import io.balsa.consensus.membership.Membership;
@@ -63,9 +64,26 @@ final class Children implements SplitHost {
     public CompletableFuture<Stage> claim(final NewGroup child) {
         final int groupId = child.groupId();
         return groups.inTurn(groupId, () -> CompletableFuture.completedFuture(claimHere(child)))
+                .thenComposeAsync(
+                        stage -> stage == Stage.CLAIMED
+                                ? checkOtherHosts(child)
+                                : CompletableFuture.completedFuture(stage),
+                        groups.loops().getFirst())
                 .thenCombine(
                         isUsedElsewhere(groupId, child.firstMembers()), (stage, isUsed) -> isUsed ? Stage.TAKEN : stage)
                 .exceptionally(error -> Stage.BARRED);
+    }
+
+    /** Of two splits that each claim first and ask then, one sees the other. The hosts of the parent check the id themselves. */
+    private CompletableFuture<Stage> checkOtherHosts(final NewGroup child) {
+        final int parentId = child.descent().parentId();
+        final Membership members =
+                Objects.requireNonNull(groups.find(parentId)).published.membership();
+        final Inventory known = groups.holdings().inventory().get();
+        return groups.lives()
+                .claims()
+                .hasRival(child.groupId(), id -> id != nodeId && !members.contains(id) && !known.holds(id, parentId))
+                .thenApply(hasRival -> hasRival ? Stage.TAKEN : Stage.CLAIMED);
     }
 
     private Stage claimHere(final NewGroup child) {

@@ -101,7 +101,6 @@ final class Holdings {
     void checkAll() {
         IntStream.concat(IntStream.of(groups.groups()), inventory.get().groupsOf(nodeId))
                 .forEach(this::check);
-
         checkFounding();
     }
 

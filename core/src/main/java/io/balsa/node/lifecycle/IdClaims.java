@@ -22,6 +22,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -96,6 +97,20 @@ public final class IdClaims {
     /** Gives up the claim of a creation that has failed. Any thread may call this. */
     public CompletableFuture<?> withdraw(final int groupId) {
         return claim(groupId, Membership.NONE);
+    }
+
+    /** Asks some hosts in contact whether another group has just taken or claimed an id. Ignores those that do not answer. */
+    public CompletableFuture<Boolean> hasRival(final int groupId, final IntPredicate isAsked) {
+        final HostCall call = new HostCall.Claim(List.of(new HostCall.Claim.Id(groupId, WITHDRAWN)));
+        return inventory
+                .readIds()
+                .filter(isAsked)
+                .mapToObj(hostId -> calls.call(hostId, call)
+                        .thenApply(answer -> decode(answer).sightings.getFirst())
+                        .handle((seen, _) -> seen == Sighting.CLAIMED || seen == Sighting.RIVAL))
+                .reduce(
+                        CompletableFuture.completedFuture(false),
+                        (one, other) -> one.thenCombine(other, Boolean::logicalOr));
     }
 
     /** Returns whether a creation has claimed an id that the inventory lacks. Any thread may call this. */

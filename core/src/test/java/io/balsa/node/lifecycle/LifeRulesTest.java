@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.balsa.client.hosts.Inventory;
 import io.balsa.consensus.FoundingProof.Verdict;
 import io.balsa.consensus.membership.Membership;
+import io.balsa.log.state.Origin;
 import io.balsa.log.state.OriginMark;
 import io.balsa.node.replica.peers.Descent;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -22,10 +24,10 @@ class LifeRulesTest {
     @Test
     void shouldKeepOneGroupForEachId() {
         final Set<String> seen = new TreeSet<>();
-        for (int seed = 1; seed <= 400; seed++) {
+        for (int seed = 1; seed <= 500; seed++) {
             final ModelCluster cluster = new ModelCluster(new Random(seed), seen);
             try {
-                for (int step = 0; step < 60; step++) {
+                for (int step = 0; step < 40; step++) {
                     cluster.step();
                 }
             } catch (final AssertionError e) {
@@ -67,6 +69,45 @@ class LifeRulesTest {
         final Evidence evidence = new Evidence(Sighting.NONE, LifeRules.prove(cluster, hosts, answers, witnesses));
 
         assertThat(NEW_ID.decide(new Request.Create(MEMBERS), evidence)).isEqualTo(ruling);
+    }
+
+    /** The inventory of the claimant may lack its own row, and a replica without a vote must leave it the one that it has. */
+    @ParameterizedTest
+    @CsvSource({"1, 0, false, FELLOW", "1, 0, true, MEMBER", "1000000000000, 0, false, MEMBER", "0, 1, false, RECORDED"
+    })
+    void shouldLetOnlyANewFellowFound(
+            final long originIndex, final long lostIndex, final boolean hadReplica, final Sighting sighting) {
+        final Origin origin = originIndex == 0 ? Origin.NONE : new Origin(5, originIndex, 2);
+        final Holding own = new Holding(GroupLife.EMPTY, new OriginMark(origin, false), lostIndex, MEMBERS);
+        final LifeRules rules = new LifeRules(1, 7, own, Inventory.EMPTY.withReplicas(2, IntStream.of(7), hadReplica));
+
+        assertThat(rules.sight(2, LifeRules.digestOf(MEMBERS), MEMBERS)).isEqualTo(sighting);
+        assertThat(rules.sight(2, LifeRules.digestOf(MEMBERS), Membership.ofVoters(1, 3, 4)))
+                .isEqualTo(Sighting.FOREIGN);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "UNKNOWN, FELLOW, FOUND",
+        "UNKNOWN, MEMBER, JOIN",
+        "LOST, FELLOW, JOIN",
+        "REMOVED, RECORDED, REFUSE_REMOVED"
+    })
+    void shouldFollowTheOtherHostsWithoutAProof(final GroupLife life, final Sighting sighting, final Ruling ruling) {
+        final LifeRules rules =
+                new LifeRules(1, 7, new Holding(life, OriginMark.NONE, 0, Membership.NONE), Inventory.EMPTY);
+
+        assertThat(rules.decide(new Request.Create(MEMBERS), new Evidence(sighting, Verdict.MEMBERS_SILENT)))
+                .isEqualTo(ruling);
+    }
+
+    @Test
+    void shouldNotSplitIntoAnEndedIdThatWasRestoredOnASilentMember() {
+        final Inventory restored = Inventory.EMPTY.withEnded(IntStream.of(7)).withReplicas(2, IntStream.of(7), true);
+
+        assertThat(new LifeRules(1, 7, NEW_ID.own(), restored)
+                        .decide(new Request.CheckSplit(MEMBERS, new Descent(0, 9)), Evidence.NONE))
+                .isEqualTo(Ruling.REFUSE_TAKEN);
     }
 
     @Test

@@ -33,6 +33,8 @@ final class ModelCluster {
 
         private Membership members;
         private boolean isEnded;
+        /** Whether each host has removed its replica, without an end. */
+        private boolean isRemoved;
 
         Group(final Origin origin, final Membership firstMembers) {
             this.origin = origin;
@@ -99,19 +101,26 @@ final class ModelCluster {
 
     void step() {
         final Host host = hosts.get(random.nextInt(HOSTS));
-        final int choice = random.nextInt(16);
-        if (choice < 4 || !host.isRunning) {
-            host.isRunning = !host.isRunning && choice < 8;
-            history.add("host " + host.id + (host.isRunning ? " starts" : " is silent"));
+        if (!host.isRunning) {
+            history.add("host " + host.id + " starts");
+            host.isRunning = true;
         } else {
-            switch (choice) {
-                case 4, 5, 6, 7 -> create(host, usualMembers == null ? membersWith(host) : usualMembers);
-                case 8 -> create(host, membersWith(host));
-                case 9 -> split(membersWith(host));
-                case 10 -> move(host);
-                case 11 -> restore(membersWith(host));
-                case 12 -> end();
-                case 13 -> loseDisk(host);
+            switch (random.nextInt(20)) {
+                case 0, 1 -> {
+                    history.add("host " + host.id + " falls silent");
+                    host.isRunning = false;
+                }
+                case 2, 3 -> {
+                    history.add("all hosts run");
+                    hosts.forEach(each -> each.isRunning = true);
+                }
+                case 4, 5, 6, 7, 8, 9 -> create(host, usualMembers == null ? membersWith(host) : usualMembers);
+                case 10 -> create(host, membersWith(host));
+                case 11, 12 -> split(membersWith(host));
+                case 13, 14 -> move(host);
+                case 15 -> restore(membersWith(host));
+                case 16 -> end(random.nextBoolean());
+                case 17 -> loseDisk(host);
                 default -> invite(host);
             }
         }
@@ -129,7 +138,7 @@ final class ModelCluster {
     }
 
     private void exchange() {
-        final Inventory all = running().stream().map(host -> host.inventory).reduce(Inventory.EMPTY, Inventory::merge);
+        final Inventory all = all();
         for (final Host host : running()) {
             host.inventory = all;
             host.isWitness |= running().size() == HOSTS;
@@ -173,8 +182,17 @@ final class ModelCluster {
             assertThat(ruling).as("a new id").isIn(isWhole ? Set.of(Ruling.FOUND) : Set.of(Ruling.FOUND, Ruling.WAIT));
         } else if (current.isEnded && isWhole && hosts.stream().noneMatch(each -> each.inventory.holds(each.id, ID))) {
             assertThat(ruling).as("an ended id").isEqualTo(Ruling.REFUSE_ENDED);
-        } else if (isWhole && isServing() && members.equals(usualMembers)) {
-            assertThat(ruling).as("the usual call succeeds").isIn(Ruling.NOTHING, Ruling.FOUND, Ruling.JOIN);
+        } else if (current.isRemoved && isWhole && all().holdersOf(ID).findAny().isEmpty()) {
+            assertThat(ruling)
+                    .as("the id of a removed group")
+                    .isIn(Ruling.REFUSE_REMOVED, Ruling.REFUSE_TAKEN, Ruling.REFUSE_ENDED);
+        } else if (isWhole && isServing()) {
+            assertThat(ruling).as("beside a group that serves").isEqualTo(expected(host, members));
+        } else if (!current.isEnded
+                && !current.isRemoved
+                && members.equals(usualMembers)
+                && host.inventory.endOf(ID) == 0) {
+            checkUsualCall(host, ruling);
         }
         if (ruling == Ruling.FOUND && current == null) {
             current = new Group(new Origin(random.nextLong() | 1, 1, 1), members);
@@ -204,6 +222,35 @@ final class ModelCluster {
                     .isTrue();
             host.store(current, GroupLife.EMPTY, 1);
         }
+    }
+
+    private Ruling expected(final Host host, final Membership members) {
+        final boolean isSame = members.equals(current.firstMembers);
+        final boolean hasLeft =
+                host.group == null && current.earlierHolders.contains(host.id) && !current.members.contains(host.id);
+        if (hasLeft || (!isSame && current.origin.isRestoredGroup())) {
+            return Ruling.NOTHING;
+        }
+        if (!isSame) {
+            return host.disk.life() == GroupLife.EMPTY ? Ruling.NOTHING : Ruling.REFUSE_TAKEN;
+        }
+        if (host.group != null || !current.members.contains(host.id)) {
+            return Ruling.NOTHING;
+        }
+        return current.earlierHolders.contains(host.id) ? Ruling.JOIN : Ruling.FOUND;
+    }
+
+    /** While hosts are silent, the call waits only for a group of which nothing answers. */
+    private void checkUsualCall(final Host host, final Ruling ruling) {
+        final boolean isMoved = host.inventory.holdersOf(ID).anyMatch(id -> !usualMembers.contains(id));
+        final boolean isHeld = isMoved || host.inventory.holds(host.id, ID);
+        assertThat(ruling)
+                .as("the usual call")
+                .isIn(Ruling.NOTHING, Ruling.FOUND, Ruling.JOIN, isHeld ? Ruling.NOTHING : Ruling.WAIT);
+    }
+
+    private Inventory all() {
+        return running().stream().map(host -> host.inventory).reduce(Inventory.EMPTY, Inventory::merge);
     }
 
     private boolean isServing() {
@@ -246,7 +293,14 @@ final class ModelCluster {
     }
 
     private void move(final Host target) {
-        if (current == null || target.group != null) {
+        if (current == null) {
+            return;
+        }
+        if (target.group != null) {
+            final Request other = new Request.Join(Membership.ofVoters(HOSTS + 1), current.origin.number());
+            assertThat(decide(target, other, Evidence.NONE))
+                    .as("a move of another group")
+                    .isEqualTo(Ruling.REFUSE_TAKEN);
             return;
         }
         final Ruling ruling =
@@ -303,15 +357,21 @@ final class ModelCluster {
                 assertThat(decide(host, request, Evidence.NONE))
                         .as("a repeated step")
                         .isEqualTo(Ruling.NOTHING);
-            } else {
+            } else if (host.group != null || host.inventory.holds(host.id, ID) || random.nextBoolean()) {
                 host.bury(GroupLife.ELSEWHERE, restored.origin);
             }
         }
         current = restored;
     }
 
-    private void end() {
-        if (isServing()) {
+    private void end(final boolean isForAll) {
+        if (isServing() && !isForAll && running().size() == HOSTS) {
+            history.add("each host removes its replica");
+            current.isRemoved = true;
+            hosts.stream()
+                    .filter(host -> host.group != null)
+                    .forEach(host -> host.bury(GroupLife.REMOVED, current.origin));
+        } else if (isServing()) {
             history.add("the group ends");
             current.isEnded = true;
             for (final Host host : running()) {
