@@ -4,6 +4,7 @@ import io.balsa.client.hosts.HostCall;
 import io.balsa.client.hosts.Inventory;
 import io.balsa.client.hosts.Leftovers;
 import io.balsa.client.hosts.Standing;
+import io.balsa.client.hosts.ToolEnvironment;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -138,7 +139,7 @@ public final class HostAdmin {
     private static void forAll(final List<Integer> hostIds, final IntConsumer action) {
         HostCalls.await(CompletableFuture.allOf(hostIds.stream()
                 .map(id -> CompletableFuture.runAsync(
-                        () -> action.accept(id), task -> new Thread(task, "balsa-admin").start()))
+                        () -> action.accept(id), task -> ToolEnvironment.current().newThread(task, "balsa-admin").start()))
                 .toArray(CompletableFuture<?>[]::new)));
     }
 
