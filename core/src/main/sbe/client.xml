@@ -128,6 +128,7 @@
         <field name="logOrigin" id="7" type="int64"
                description="Origin of the node's log, 0 if unknown. With another origin, sessions are lost. Missing in the first release"/>
         <field name="hasGroups" id="9" type="uint8" description="1 for a RaftHost, 0 for a RaftNode; older releases end the block before this field"/>
+        <field name="takesTimeouts" id="11" type="uint8" description="1 if the client may send Timeout; older releases end the block before this field"/>
         <data name="leaderAddress" id="6" type="text" description="Client address of the leader, host:port; may be empty"/>
         <data name="memberAddresses" id="8" type="text"
               description="Client addresses of the other members, id=host:port,id=host:port; may be empty. Older releases end the message before it"/>
@@ -303,5 +304,11 @@
                  description="Administers a host, on a connection to the host itself, one request at a time; body: a HostCall. Answered by Reply.
                               A RaftNode answers only the call INIT">
         <field name="correlationId" id="1" type="int64" description="Chosen by the client, repeated in the answer"/>
+    </sbe:message>
+
+    <sbe:message name="Timeout" id="23"
+                 description="Sets the deadline of the following commands and queries on this channel. The node refuses those that it cannot
+                              answer by then with CHANGE_DELAYED, and does not execute them. It defers the commands behind a refused one">
+        <field name="leftNs" id="1" type="int64" description="Time from this message until the deadline"/>
     </sbe:message>
 </sbe:messageSchema>

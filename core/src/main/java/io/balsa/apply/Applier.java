@@ -82,8 +82,8 @@ final class Applier {
         if (isSettled && !progress.lacksRoom()) {
             entries.writeChanges();
         }
-        if (entries.shares != null && progress.appliedIndex() >= progress.commitIndex()) {
-            entries.shares.onIdle();
+        if (entries.timer != null && progress.appliedIndex() >= progress.commitIndex()) {
+            entries.timer.onIdle();
         }
         if (pool != null) {
             // The responses leave now, even if a slow query follows.
@@ -222,7 +222,7 @@ final class Applier {
     QueryRunner queries() {
         QueryRunner runner = queries;
         if (runner == null) {
-            runner = new QueryRunner(reads, state, reply, memory, this::wake);
+            runner = new QueryRunner(reads, state, reply, memory, limit::nowNs, this::wake);
             if (pool != null) {
                 runner.queueAnswersIn(pool.newProvenQueries(memory));
             }

@@ -5,6 +5,7 @@ import io.balsa.apply.call.RunningCall;
 import io.balsa.apply.disk.DiskState;
 import io.balsa.apply.progress.ApplyProgress;
 import io.balsa.apply.progress.OpenWork;
+import io.balsa.apply.share.ApplyTimer;
 import io.balsa.apply.share.CommandShares;
 import io.balsa.client.EgressRing;
 import io.balsa.client.request.WaitReason;
@@ -127,29 +128,29 @@ public final class ApplyAgent implements Agent {
     public void onCommit(final long index) {
         progress.onCommit(index);
         rights.onCommit(index);
-        final CommandShares shares = applier.entries.shares;
-        if (shares != null) {
-            shares.onCommit(index);
+        final ApplyTimer timer = applier.entries.timer;
+        if (timer != null) {
+            timer.onCommit(index);
         }
     }
 
-    /** Returns the shares of a leader's term. A group of a host has none until it is busy. The state must be at hand. */
-    public @Nullable CommandShares shares(final long term, final long lastIndex) {
+    /**
+     * Returns the shares of a leader's term. A group of a host has none until it is busy, or until a command with a deadline finds others
+     * before it. The state must be at hand. The caller must report each command that it appends from now on.
+     */
+    public @Nullable CommandShares shares(final long term, final long lastIndex, final boolean hasDeadline) {
         final EntryBatches entries = applier.entries;
-        if (entries.shares == null || entries.shares.term() != term) {
-            entries.shares = memory.limits.reservesMemory() || lastIndex - appliedIndex() >= BUSY_ENTRIES
-                    ? new CommandShares(
-                            term, lastIndex + 1, applier.limit::nowNs, id -> state.sessions.find(id) != null)
+        if (entries.timer == null || entries.timer.term() != term) {
+            final boolean isBusy = lastIndex - appliedIndex() >= (hasDeadline ? 2 : BUSY_ENTRIES);
+            entries.timer = memory.limits.reservesMemory() || isBusy
+                    ? new ApplyTimer(
+                            new CommandShares(id -> state.sessions.find(id) != null),
+                            term,
+                            lastIndex + 1,
+                            applier.limit::nowNs)
                     : null;
         }
-        return entries.shares;
-    }
-
-    /** Counts the command for which the {@link #shares} were last asked. */
-    public void onAppended(final long index, final long nowNs) {
-        if (applier.entries.shares != null) {
-            applier.entries.shares.onAppended(index, nowNs);
-        }
+        return entries.timer == null ? null : entries.timer.shares();
     }
 
     /** Enables or disables replies to commands and to session requests. A leader enables them, and so does a node whose clients wait. */

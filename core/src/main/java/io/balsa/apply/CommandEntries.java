@@ -3,7 +3,7 @@ package io.balsa.apply;
 import io.balsa.apply.call.MachineCalls;
 import io.balsa.apply.call.ResponseBuffer;
 import io.balsa.apply.progress.ApplyProgress;
-import io.balsa.apply.share.CommandShares;
+import io.balsa.apply.share.ApplyTimer;
 import io.balsa.client.ResponseStatus;
 import io.balsa.codec.sbe.entry.CommandEntryDecoder;
 import io.balsa.codec.sbe.entry.MessageHeaderDecoder;
@@ -44,7 +44,7 @@ final class CommandEntries {
      * Applies the command at the cursor, unless the session table rejects the command or finds that it is a duplicate.
      * Returns whether the state machine was called.
      */
-    boolean apply(final LogCursor cursor, final ApplyScratch scratch, final @Nullable CommandShares shares) {
+    boolean apply(final LogCursor cursor, final ApplyScratch scratch, final @Nullable ApplyTimer timer) {
         final CommandEntryDecoder commandEntry = scratch.commandEntry;
         final ResponseBuffer response = calls.response();
         final DirectBuffer buffer = cursor.buffer();
@@ -53,8 +53,8 @@ final class CommandEntries {
         commandEntry.wrapAndApplyHeader(buffer, offset, scratch.header);
         final long sessionId = commandEntry.sessionId();
         final long sequence = commandEntry.sequence();
-        if (shares != null) {
-            shares.onCommand(cursor.term(), cursor.index(), sessionId);
+        if (timer != null) {
+            timer.onCommand(cursor.term(), cursor.index(), sessionId);
         }
 
         switch (sessions.admit(sessionId, sequence, commandEntry.ackedSequence())) {

@@ -5,7 +5,7 @@ import io.balsa.apply.call.ServiceCall;
 import io.balsa.apply.disk.DiskState;
 import io.balsa.apply.progress.ApplyProgress;
 import io.balsa.apply.progress.OpenWork;
-import io.balsa.apply.share.CommandShares;
+import io.balsa.apply.share.ApplyTimer;
 import io.balsa.codec.EntryType;
 import io.balsa.codec.SplitVerdict;
 import io.balsa.log.LogCursor;
@@ -34,7 +34,7 @@ final class EntryBatches {
 
     /** Null until this replica has been a busy leader. The duty cycle sets it while it has the state. */
     @Nullable
-    CommandShares shares;
+    ApplyTimer timer;
 
     private LogCursor cursor;
     private MembershipHandler memberships;
@@ -195,8 +195,8 @@ final class EntryBatches {
                 break;
             }
         }
-        if (shares != null) {
-            shares.onEntriesApplied();
+        if (timer != null) {
+            timer.onEntriesApplied();
         }
         if (hasChanged) {
             hasChanged = false;
@@ -221,7 +221,7 @@ final class EntryBatches {
                 diskState.onEntry(cursor);
             }
             if (cursor.type() == EntryType.COMMAND) {
-                hasChanged |= commandEntries.apply(cursor, scratch, shares);
+                hasChanged |= commandEntries.apply(cursor, scratch, timer);
             } else {
                 applyOther(scratch);
             }

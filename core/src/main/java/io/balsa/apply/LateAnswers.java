@@ -3,17 +3,21 @@ package io.balsa.apply;
 import io.balsa.apply.WaitingAnswers.Deferral;
 import io.balsa.apply.call.MachineCalls;
 import io.balsa.apply.call.ResponseBuffer;
+import io.balsa.apply.share.ExecutorQueue;
 import io.balsa.client.EgressRing;
 import io.balsa.client.ResponseStatus;
 import io.balsa.pool.BufferPool;
 import io.balsa.statemachine.ResponseWriter;
+import java.util.BitSet;
 import java.util.Queue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import org.agrona.collections.Hashing;
 import org.agrona.concurrent.ManyToOneConcurrentArrayQueue;
+import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.OneToOneConcurrentArrayQueue;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +42,11 @@ final class LateAnswers implements AutoCloseable {
     private final Queue<Answer> written = new ManyToOneConcurrentArrayQueue<>(MOST_ANSWERS);
     private final Queue<Answer> free;
     private final WaitingAnswers waiting;
+    private final NanoClock clock;
+    private final ExecutorQueue queue = new ExecutorQueue();
+    /** The connections whose last query with a deadline got a late answer, by a hash of their id. */
+    private final BitSet lateConnections = new BitSet();
+
     private final int mostUnsent;
     /** The answers that were started, but not sent yet. */
     private final AtomicInteger unsentCount = new AtomicInteger();
@@ -54,7 +63,8 @@ final class LateAnswers implements AutoCloseable {
     /** The answer that waits for room in the egress ring. */
     private @Nullable Answer unsent;
 
-    LateAnswers(final MachineCalls calls, final ApplyMemory memory, final Runnable wakeCycle) {
+    LateAnswers(final MachineCalls calls, final ApplyMemory memory, final NanoClock clock, final Runnable wakeCycle) {
+        this.clock = clock;
         this.calls = calls;
         maxResponseLength = memory.maxResponseLength;
         pool = memory.lateAnswers;
@@ -75,6 +85,22 @@ final class LateAnswers implements AutoCloseable {
         } else {
             waiting.add(deferral);
         }
+    }
+
+    /** Returns how much time the next query of a connection would need, if it is answered like its last one. */
+    long neededNs(final long connectionId) {
+        return lateConnections.get(bitOf(connectionId))
+                ? queue.neededNs(startedCount.get() + waiting.countBefore(connectionId) + 1)
+                : 0;
+    }
+
+    /** Called after each query with a deadline. */
+    void onQuery(final long connectionId, final boolean isLate) {
+        lateConnections.set(bitOf(connectionId), isLate);
+    }
+
+    private static int bitOf(final long connectionId) {
+        return (char) Hashing.hash(connectionId);
     }
 
     boolean canStartWaiting() {
@@ -104,6 +130,7 @@ final class LateAnswers implements AutoCloseable {
         answer.connectionId = deferral.connectionId();
         answer.correlationId = deferral.correlationId();
         answer.appliedIndex = deferral.appliedIndex();
+        answer.number = startedCount.get() + 1;
         answer.deferredAtLook = deferral.lookCount();
         answer.memory = pool.isExhausted() ? BufferPool.NONE : pool.take(maxResponseLength);
         unsentCount.incrementAndGet();
@@ -194,6 +221,7 @@ final class LateAnswers implements AutoCloseable {
         private long correlationId;
         private long appliedIndex;
         private long deferredAtLook;
+        private long number;
         private final AtomicReference<@Nullable Consumer<ResponseWriter>> writer = new AtomicReference<>();
         private ResponseStatus status = ResponseStatus.OK;
         private @Nullable Throwable thrown;
@@ -207,6 +235,8 @@ final class LateAnswers implements AutoCloseable {
             if (lookCount() > deferredAtLook + 1) {
                 hasWaited.set(true);
             }
+            final long startNs = clock.nanoTime();
+            queue.onBegin(number);
             if (tryGetMemory()) {
                 write(task);
             } else {
@@ -215,6 +245,7 @@ final class LateAnswers implements AutoCloseable {
                 status = ResponseStatus.NOT_LEADER;
             }
             response.seal();
+            queue.onEnd(clock.nanoTime() - startNs);
             finishedCount.incrementAndGet();
             written.add(this);
             if (isClosed) {

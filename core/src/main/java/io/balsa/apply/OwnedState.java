@@ -140,13 +140,15 @@ public final class OwnedState {
     public boolean tryAnswer(
             final long connectionId,
             final long correlationId,
+            final long deadlineNs,
             final DirectBuffer buffer,
             final int offset,
             final int length) {
         return !state.progress.hasFailed()
                 && !state.progress.has(OpenWork.SPLIT)
                 && !applier.entries.isSplitUnwritten()
-                && applier.queries().answer(applier.limit, connectionId, correlationId, buffer, offset, length);
+                && applier.queries()
+                        .answer(applier.limit, connectionId, correlationId, deadlineNs, buffer, offset, length);
     }
 
     /** Returns whether the payload of a command's entry is only for administrators. */

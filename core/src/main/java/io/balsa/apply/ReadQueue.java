@@ -2,6 +2,7 @@ package io.balsa.apply;
 
 import io.balsa.apply.progress.ApplyProgress;
 import io.balsa.apply.progress.OpenWork;
+import io.balsa.client.Deadlines;
 import io.balsa.pool.BufferPool;
 import java.util.ArrayList;
 import java.util.List;
@@ -103,10 +104,10 @@ public final class ReadQueue {
      * length of the longest record. A record does not wrap around the end of the ring, so the padding before a record may be nearly as long
      * as the record itself.
      *
-     * @param maxQueryLength maximum length of a query in bytes, from 0 to 2^29 - 48
+     * @param maxQueryLength maximum length of a query in bytes, from 0 to 2^29 - 56
      */
     public static int minCapacity(final int maxQueryLength) {
-        if (maxQueryLength < 0 || maxQueryLength > (1 << 29) - 48) {
+        if (maxQueryLength < 0 || maxQueryLength > (1 << 29) - 56) {
             throw new IllegalArgumentException(
                     "the maximum query length is out of range: maxQueryLength=" + maxQueryLength);
         }
@@ -136,7 +137,7 @@ public final class ReadQueue {
     }
 
     /**
-     * Adds a query.
+     * Adds a query without a deadline.
      *
      * @param readId id of the read that the consensus core must confirm; must not be lower than the read id of the previous query
      * @return false if the queue is full; the caller may try again after some queries were executed
@@ -149,7 +150,19 @@ public final class ReadQueue {
             final DirectBuffer buffer,
             final int offset,
             final int length) {
-        return offer(ReadRecord.QUERY, readId, connectionId, correlationId, buffer, offset, length);
+        return offer(readId, connectionId, correlationId, Deadlines.NONE, buffer, offset, length);
+    }
+
+    /** Adds a query, which the consumer may refuse if its answer would come after a {@linkplain Deadlines deadline}. */
+    public boolean offer(
+            final long readId,
+            final long connectionId,
+            final long correlationId,
+            final long deadlineNs,
+            final DirectBuffer buffer,
+            final int offset,
+            final int length) {
+        return offer(ReadRecord.QUERY, readId, connectionId, correlationId, deadlineNs, buffer, offset, length);
     }
 
     /**
@@ -159,10 +172,11 @@ public final class ReadQueue {
             final long readId,
             final long connectionId,
             final long correlationId,
+            final long deadlineNs,
             final DirectBuffer buffer,
             final int offset,
             final int length) {
-        return offer(ReadRecord.LOCAL_QUERY, readId, connectionId, correlationId, buffer, offset, length);
+        return offer(ReadRecord.LOCAL_QUERY, readId, connectionId, correlationId, deadlineNs, buffer, offset, length);
     }
 
     /**
@@ -178,7 +192,8 @@ public final class ReadQueue {
             final long correlationId,
             final DirectBuffer buffer,
             final int offset) {
-        return offer(ReadRecord.EVENTS, readId, connectionId, correlationId, buffer, offset, 2 * Long.BYTES);
+        return offer(
+                ReadRecord.EVENTS, readId, connectionId, correlationId, Deadlines.NONE, buffer, offset, 2 * Long.BYTES);
     }
 
     private boolean offer(
@@ -186,6 +201,7 @@ public final class ReadQueue {
             final long readId,
             final long connectionId,
             final long correlationId,
+            final long deadlineNs,
             final DirectBuffer buffer,
             final int offset,
             final int length) {
@@ -212,6 +228,7 @@ public final class ReadQueue {
         ring.putLong(record + ReadRecord.CORRELATION_ID_OFFSET, correlationId);
         ring.putInt(record + ReadRecord.LENGTH_OFFSET, length);
         ring.putInt(record + ReadRecord.KIND_OFFSET, kind);
+        ring.putLong(record + ReadRecord.DEADLINE_OFFSET, deadlineNs);
         ring.putBytes(record + ReadRecord.HEADER_LENGTH, buffer, offset, length);
         lastReadId = readId;
         TAIL.lazySet(this, position + recordLength);
@@ -313,6 +330,11 @@ public final class ReadQueue {
     /** Returns the number that the client gave to the query. */
     public long correlationId() {
         return currentRing.getLong(current + ReadRecord.CORRELATION_ID_OFFSET);
+    }
+
+    /** Returns the {@linkplain Deadlines deadline} of the current query. */
+    long deadlineNs() {
+        return currentRing.getLong(current + ReadRecord.DEADLINE_OFFSET);
     }
 
     /** Returns the buffer that contains the current query. */

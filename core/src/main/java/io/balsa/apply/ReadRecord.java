@@ -6,11 +6,11 @@ import org.agrona.BitUtil;
  * The byte layout of a pending query in the {@link ReadQueue}.
  *
  * <pre>
- *   0          8          16               24                32       36       40
- *   +----------+----------+----------------+-----------------+--------+--------+-----------+---------+
- *   | readId   | outcome  | connectionId   | correlationId   | length | kind   | query ... | padding |
- *   +----------+----------+----------------+-----------------+--------+--------+-----------+---------+
- *                                                                              |<-length ->|
+ *   0          8          16               24                32       36       40           48
+ *   +----------+----------+----------------+-----------------+--------+--------+------------+-----------+---------+
+ *   | readId   | outcome  | connectionId   | correlationId   | length | kind   | deadlineNs | query ... | padding |
+ *   +----------+----------+----------------+-----------------+--------+--------+------------+-----------+---------+
+ *                                                                                           |<-length ->|
  * </pre>
  *
  * <p>Native byte order. A record starts at a multiple of {@link #ALIGNMENT} bytes and does not wrap around the end of the queue. If a
@@ -27,7 +27,8 @@ final class ReadRecord {
     static final int CORRELATION_ID_OFFSET = 24;
     static final int LENGTH_OFFSET = 32;
     static final int KIND_OFFSET = 36;
-    static final int HEADER_LENGTH = 40;
+    static final int DEADLINE_OFFSET = 40;
+    static final int HEADER_LENGTH = 48;
     static final int ALIGNMENT = 8;
 
     /** Value of {@code kind}: a query for the state machine. */

@@ -63,6 +63,12 @@ final class WaitingAnswers {
         return count < MOST_ANSWERS && queryBytes < MOST_QUERY_BYTES && loopBytes.get() < MOST_LOOP_BYTES;
     }
 
+    /** Returns about how many answers would start before the next one of a connection. */
+    long countBefore(final long connectionId) {
+        final Queue<Deferral> own = isEmpty() ? null : queues.get(connectionId);
+        return Math.min(count, (own == null ? 1L : own.size() + 1L) * queues.size());
+    }
+
     void add(final Deferral deferral) {
         queues.computeIfAbsent(deferral.connectionId, id -> new ArrayDeque<>()).add(deferral);
         count++;

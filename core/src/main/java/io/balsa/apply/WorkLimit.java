@@ -58,6 +58,11 @@ final class WorkLimit {
         return clock.nanoTime();
     }
 
+    /** Returns the time at which this batch last read the clock. */
+    long lookedNs() {
+        return startNs + usedNs;
+    }
+
     /** Starts a batch. */
     void begin() {
         end();

@@ -188,7 +188,7 @@ final class CommandRequests {
 
     /** Called when the leader had no room for the commands that were sent. */
     void onOverloaded() {
-        window.onOverloaded(requests.sentCount());
+        window.onOverloaded(requests.sentCount(), leader.nowNs());
     }
 
     void trim() {
@@ -233,7 +233,13 @@ final class CommandRequests {
             isDeferred = false;
             // Each frame gets the newest acknowledgement. So the nodes can free the replies that have arrived since it
             // was encoded, and no longer apply a command that the client has abandoned since then.
-            requests.pump(leader.line, sendLimit(), CommandFrame.ACKED_SEQUENCE_OFFSET, ackedSequence());
+            requests.pump(
+                    leader.line,
+                    leader.notices(),
+                    nowNs,
+                    sendLimit(),
+                    CommandFrame.ACKED_SEQUENCE_OFFSET,
+                    ackedSequence());
         }
     }
 
@@ -334,6 +340,11 @@ final class CommandRequests {
             onDeferred(sequence);
             return true;
         }
+        if (status == Deadlines.LATE) {
+            requests.onRefused(sequence);
+            giveUp(sequence, ResponseStatus.NOT_LEADER, Deadlines.LATE_REASON);
+            return true;
+        }
         switch (status) {
             case NOT_LEADER, SHUTTING_DOWN -> {
                 requests.onRefused(sequence);
@@ -348,7 +359,7 @@ final class CommandRequests {
                 giveUp(sequence, status);
             }
             default -> {
-                window.onAnswer(bodyLength);
+                window.onAnswer(bodyLength, leader.nowNs());
                 if (sequence == requests.oldest()) {
                     onProgress();
                 }
@@ -362,7 +373,7 @@ final class CommandRequests {
     private void onDeferred(final long sequence) {
         requests.onDeferred(sequence);
         isDeferred = requests.isSentAfter(sequence);
-        window.shrinkTo(requests.sentCount());
+        window.shrinkTo(requests.sentCount(), leader.nowNs());
     }
 
     /**
@@ -409,10 +420,16 @@ final class CommandRequests {
      * applied. Otherwise reports {@code OUTCOME_UNKNOWN}.
      */
     private void giveUp(final long sequence, final ResponseStatus hadNoEffect) {
+        giveUp(sequence, hadNoEffect, NOTHING);
+    }
+
+    private void giveUp(final long sequence, final ResponseStatus hadNoEffect, final DirectBuffer reason) {
         if (isInDoubt(sequence)) {
             lastAbandoned = Math.max(lastAbandoned, sequence);
+            tell(sequence, ResponseStatus.OUTCOME_UNKNOWN, NOTHING, 0, 0);
+        } else {
+            tell(sequence, hadNoEffect, reason, 0, reason.capacity());
         }
-        tell(sequence, isInDoubt(sequence) ? ResponseStatus.OUTCOME_UNKNOWN : hadNoEffect, NOTHING, 0, 0);
     }
 
     private void tell(

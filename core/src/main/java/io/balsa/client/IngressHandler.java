@@ -10,6 +10,9 @@ import org.agrona.DirectBuffer;
  * borrowed.
  */
 public interface IngressHandler {
+    /** Receives the {@linkplain Deadlines deadline} of a command or query, right before that request. By default, it is ignored. */
+    default void onDeadline(final long deadlineNs) {}
+
     /**
      * Receives a command.
      *

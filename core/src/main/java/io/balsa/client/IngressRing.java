@@ -18,15 +18,15 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre>
  *                   0              8               16
- *   COMMAND         | connectionId | message header, CommandEntry | command ... |
+ *   COMMAND         | connectionId | deadlineNs    | message header, CommandEntry | command ... |
  *   SESSION_OPEN    | connectionId | correlationId | message header, SessionOpenEntry |
  *   SESSION_CLOSE   | connectionId | correlationId | message header, SessionCloseEntry |
- *   QUERY           | connectionId | correlationId | query ... |
+ *   QUERY           | connectionId | correlationId | deadlineNs | query ... |
  *   TAKE_SNAPSHOT   | connectionId | correlationId | credentials ... |
  *   CHANGE_CLUSTER  | connectionId | correlationId | operation | nodeId | credentials ... |
  *   READ_SNAPSHOT   | connectionId | correlationId | index | offset | credentials ... |
  *   RECEIVE_EVENTS  | connectionId | correlationId | sessionId | afterNumber |
- *   RELAXED_QUERY   | connectionId | correlationId | maxAgeNs | query ... |
+ *   RELAXED_QUERY   | connectionId | correlationId | deadlineNs | maxAgeNs | query ... |
  * </pre>
  *
  * <p>A request is copied only once, into the ring. For a command or a session request, the bytes after the ids shown above are exactly the
@@ -46,9 +46,10 @@ public final class IngressRing {
     private static final int RELAXED_QUERY = 9;
 
     private static final int CONNECTION_ID_OFFSET = 0;
-    private static final int COMMAND_OFFSET = 8;
+    private static final int COMMAND_DEADLINE_OFFSET = 8;
     private static final int CORRELATION_ID_OFFSET = 8;
     private static final int BODY_OFFSET = 16;
+    private static final int QUERY_OFFSET = BODY_OFFSET + Long.BYTES;
 
     private final ManyToOneRingBuffer ring;
     private final Reader reader;
@@ -80,7 +81,7 @@ public final class IngressRing {
 
     /** Returns the size of the largest command or query that fits, in bytes, without the headers that the node adds. */
     public int maxCommandBytes() {
-        return Rings.maxLength(ring, groupId) - COMMAND_OFFSET - CommandFrame.ENTRY_HEAD_LENGTH;
+        return Rings.maxLength(ring, groupId) - BODY_OFFSET - CommandFrame.ENTRY_HEAD_LENGTH;
     }
 
     /**
@@ -91,15 +92,17 @@ public final class IngressRing {
      */
     public boolean offerCommand(
             final long connectionId, final DirectBuffer buffer, final int offset, final int length) {
-        final int index = Rings.tryClaim(ring, groupId, COMMAND, COMMAND_OFFSET + length);
-        if (index == RingBuffer.INSUFFICIENT_CAPACITY) {
-            return false;
-        }
-        final MutableDirectBuffer record = ring.buffer();
-        record.putLong(index + CONNECTION_ID_OFFSET, connectionId, ByteOrder.LITTLE_ENDIAN);
-        record.putBytes(index + COMMAND_OFFSET, buffer, offset, length);
-        ring.commit(index);
-        return true;
+        return offerCommand(connectionId, Deadlines.NONE, buffer, offset, length);
+    }
+
+    /** Adds a command, which the leader refuses if its answer would come after a {@linkplain Deadlines deadline}. */
+    public boolean offerCommand(
+            final long connectionId,
+            final long deadlineNs,
+            final DirectBuffer buffer,
+            final int offset,
+            final int length) {
+        return offer(COMMAND, connectionId, deadlineNs, buffer, offset, length);
     }
 
     /**
@@ -143,8 +146,7 @@ public final class IngressRing {
             final DirectBuffer buffer,
             final int offset,
             final int length) {
-        reader.noteQuery();
-        return offer(QUERY, connectionId, correlationId, buffer, offset, length);
+        return offerQuery(false, connectionId, correlationId, Deadlines.NONE, buffer, offset, length);
     }
 
     /**
@@ -160,8 +162,34 @@ public final class IngressRing {
             final DirectBuffer buffer,
             final int offset,
             final int length) {
+        return offerQuery(true, connectionId, correlationId, Deadlines.NONE, buffer, offset, length);
+    }
+
+    /**
+     * Adds a query, which the node refuses if its answer would come after a {@linkplain Deadlines deadline}.
+     *
+     * @param isRelaxed whether the buffer is like that of {@link #offerRelaxedQuery}
+     */
+    public boolean offerQuery(
+            final boolean isRelaxed,
+            final long connectionId,
+            final long correlationId,
+            final long deadlineNs,
+            final DirectBuffer buffer,
+            final int offset,
+            final int length) {
         reader.noteQuery();
-        return offer(RELAXED_QUERY, connectionId, correlationId, buffer, offset, length);
+        final int index = Rings.tryClaim(ring, groupId, isRelaxed ? RELAXED_QUERY : QUERY, QUERY_OFFSET + length);
+        if (index == RingBuffer.INSUFFICIENT_CAPACITY) {
+            return false;
+        }
+        final MutableDirectBuffer record = ring.buffer();
+        record.putLong(index + CONNECTION_ID_OFFSET, connectionId, ByteOrder.LITTLE_ENDIAN);
+        record.putLong(index + CORRELATION_ID_OFFSET, correlationId, ByteOrder.LITTLE_ENDIAN);
+        record.putLong(index + BODY_OFFSET, deadlineNs, ByteOrder.LITTLE_ENDIAN);
+        record.putBytes(index + QUERY_OFFSET, buffer, offset, length);
+        ring.commit(index);
+        return true;
     }
 
     /**
@@ -386,18 +414,22 @@ public final class IngressRing {
                 final int length) {
             final long connectionId = buffer.getLong(index + CONNECTION_ID_OFFSET, ByteOrder.LITTLE_ENDIAN);
             final int bodyLength = length - BODY_OFFSET;
+            final int offset = index + BODY_OFFSET;
             if (type == COMMAND) {
-                final int offset = index + COMMAND_OFFSET;
+                target.onDeadline(buffer.getLong(index + COMMAND_DEADLINE_OFFSET, ByteOrder.LITTLE_ENDIAN));
                 command.wrapAndApplyHeader(buffer, offset, header);
                 return target.onCommand(
-                        connectionId, command.sessionId(), command.sequence(), buffer, offset, length - COMMAND_OFFSET);
+                        connectionId, command.sessionId(), command.sequence(), buffer, offset, bodyLength);
             }
-            final int offset = index + BODY_OFFSET;
             final long correlationId = buffer.getLong(index + CORRELATION_ID_OFFSET, ByteOrder.LITTLE_ENDIAN);
             return switch (type) {
                 case SESSION_OPEN -> target.onSessionOpen(connectionId, correlationId, buffer, offset, bodyLength);
                 case SESSION_CLOSE -> target.onSessionClose(connectionId, correlationId, buffer, offset, bodyLength);
-                case QUERY -> target.onQuery(connectionId, correlationId, buffer, offset, bodyLength);
+                case QUERY -> {
+                    target.onDeadline(buffer.getLong(offset, ByteOrder.LITTLE_ENDIAN));
+                    yield target.onQuery(
+                            connectionId, correlationId, buffer, index + QUERY_OFFSET, length - QUERY_OFFSET);
+                }
                 case TAKE_SNAPSHOT ->
                     target.onTakeSnapshot(connectionId, correlationId, bytes(buffer, offset, bodyLength));
                 case CHANGE_CLUSTER ->
@@ -415,14 +447,16 @@ public final class IngressRing {
                             buffer.getLong(offset + Long.BYTES, ByteOrder.LITTLE_ENDIAN),
                             bytes(buffer, offset + 2 * Long.BYTES, bodyLength - 2 * Long.BYTES));
                 case RECEIVE_EVENTS -> target.onReceiveEvents(connectionId, correlationId, buffer, offset);
-                case RELAXED_QUERY ->
-                    target.onRelaxedQuery(
+                case RELAXED_QUERY -> {
+                    target.onDeadline(buffer.getLong(offset, ByteOrder.LITTLE_ENDIAN));
+                    yield target.onRelaxedQuery(
                             connectionId,
                             correlationId,
-                            buffer.getLong(offset, ByteOrder.LITTLE_ENDIAN),
+                            buffer.getLong(index + QUERY_OFFSET, ByteOrder.LITTLE_ENDIAN),
                             buffer,
-                            offset + Long.BYTES,
-                            bodyLength - Long.BYTES);
+                            index + QUERY_OFFSET + Long.BYTES,
+                            length - QUERY_OFFSET - Long.BYTES);
+                }
                 default -> throw new IllegalStateException("unknown record on the ingress ring: type=" + type);
             };
         }

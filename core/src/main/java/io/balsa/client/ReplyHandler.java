@@ -18,7 +18,8 @@ public interface ReplyHandler {
      *     {@link ResponseStatus#RESPONSE_TOO_LARGE}: applied, but there is no response. {@link ResponseStatus#OUTCOME_UNKNOWN}: may or may
      *     not have been applied. {@link ResponseStatus#QUERY_FAILED}: applied, but the state machine threw an exception; the buffer holds
      *     the reason as UTF-8, if there is one. Any other status: not applied
-     * @param length number of bytes in the buffer; 0 unless the status is OK or QUERY_FAILED
+     * @param length number of bytes in the buffer; 0 unless the status is OK or QUERY_FAILED, or NOT_LEADER with the text of a leader that
+     *     is too busy to answer in time
      */
     void onCommandReply(long sequence, ResponseStatus status, DirectBuffer buffer, int offset, int length);
 

@@ -383,7 +383,7 @@ final class RequestPump implements Runnable, ReplyHandler {
                 hasLostSession = true;
                 returned.add(request);
             }
-            case NOT_LEADER -> request.fail(status, notSent(request));
+            case NOT_LEADER -> request.fail(status, length > 0 ? late(request) : notSent(request));
             case TOO_LARGE ->
                 request.fail(status, new CommandTooLargeException(request.length(), client.maxCommandBytes()));
             case OUTCOME_UNKNOWN ->
@@ -440,7 +440,9 @@ final class RequestPump implements Runnable, ReplyHandler {
                                         + " fit into the memory of this process; query less data at a time"));
             case TOO_OLD ->
                 request.fail(status, new StateTooOldException(buffer.getStringWithoutLengthUtf8(offset, length)));
-            default -> request.fail(status, new NoLeaderException(client.whyNotSent()));
+            default ->
+                request.fail(
+                        status, status == ResponseStatus.NOT_LEADER && length > 0 ? late(request) : notSent(request));
         }
         queries.remove(sequence);
         request.release();
@@ -448,6 +450,13 @@ final class RequestPump implements Runnable, ReplyHandler {
 
     private NoLeaderException notSent(final Request request) {
         return new NoLeaderException(client.whyNotSent() + (request.isQuery() ? "" : ". The command was not applied"));
+    }
+
+    private NoLeaderException late(final Request request) {
+        return new NoLeaderException(Deadlines.LATE_TEXT + ": timeoutMs="
+                + TimeUnit.NANOSECONDS.toMillis(config.requestTimeoutNs())
+                + "; send fewer requests, or raise the request timeout"
+                + (request.isQuery() ? "" : ". The command was not applied"));
     }
 
     private LeaderDiskFullException diskFull() {

@@ -1,5 +1,6 @@
 package io.balsa.gateway;
 
+import io.balsa.client.Deadlines;
 import io.balsa.client.ReplicaLoop;
 import io.balsa.link.ReceiveBuffer;
 import java.util.Objects;
@@ -40,6 +41,9 @@ final class GatewayChannel {
 
     /** Time of the last request. */
     long usedNs;
+
+    /** The deadline of the next commands and queries. */
+    long deadlineNs = Deadlines.NONE;
 
     int indexInConnection;
 

@@ -6,6 +6,8 @@ import io.balsa.link.Settings;
 import java.net.InetSocketAddress;
 import java.util.HashMap;
 import java.util.Map;
+import org.agrona.concurrent.NanoClock;
+import org.agrona.concurrent.SystemNanoClock;
 
 /**
  * Settings of a {@link ClientGateway}.
@@ -28,6 +30,7 @@ public final class GatewayConfig {
     private final long maxReplyBytes;
     private final long helloTimeoutNs;
     private final long idleTimeoutNs;
+    private final NanoClock clock;
 
     private GatewayConfig(final Builder builder) {
         bindAddress = builder.bindAddress;
@@ -45,6 +48,7 @@ public final class GatewayConfig {
         maxReplyBytes = Settings.atLeast(1, "maxReplyBytes", builder.maxReplyBytes);
         helloTimeoutNs = Settings.nanosOfMillis("helloTimeoutMs", builder.helloTimeoutMs);
         idleTimeoutNs = Settings.nanosOfMillis("idleTimeoutMs", builder.idleTimeoutMs);
+        clock = builder.clock;
         Settings.atLeast(1, "nodeId", nodeId);
         if (maxConnections > ConnectionTable.MAX_CONNECTIONS) {
             throw new IllegalArgumentException("bad setting: maxConnections=" + maxConnections + "; use at most "
@@ -133,6 +137,10 @@ public final class GatewayConfig {
         return idleTimeoutNs;
     }
 
+    NanoClock clock() {
+        return clock;
+    }
+
     /** Builds settings; {@link #build} checks them. */
     public static final class Builder {
         private final InetSocketAddress bindAddress;
@@ -150,6 +158,7 @@ public final class GatewayConfig {
         private long maxReplyBytes = 256 << 20;
         private long helloTimeoutMs = 2_000;
         private long idleTimeoutMs = 60_000;
+        private NanoClock clock = SystemNanoClock.INSTANCE;
 
         private Builder(
                 final InetSocketAddress bindAddress, final long clusterId, final int nodeId, final long gatewayId) {
@@ -157,6 +166,12 @@ public final class GatewayConfig {
             this.clusterId = clusterId;
             this.nodeId = nodeId;
             this.gatewayId = gatewayId;
+        }
+
+        /** Sets the clock of the node, on which the deadlines of requests count. Default: that of the JVM. */
+        public Builder clock(final NanoClock nodeClock) {
+            clock = nodeClock;
+            return this;
         }
 
         /**

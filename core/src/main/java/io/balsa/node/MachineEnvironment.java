@@ -227,6 +227,7 @@ class MachineEnvironment implements Environment {
                         config.clusterId(),
                         config.nodeId(),
                         gatewayId)
+                .clock(clock())
                 .maxConnections(config.getInt(NodeSetting.MAX_CONNECTIONS))
                 .maxCommandBytes(config.getInt(NodeSetting.MAX_COMMAND_BYTES))
                 .maxResponseBytes(config.getInt(NodeSetting.MAX_RESPONSE_BYTES))

@@ -119,7 +119,7 @@ class ReadQueueTest {
     @Test
     void shouldAcceptQueriesAgainWhenThereIsSpace() {
         int taken = 0;
-        while (queue.offer(1, 0, taken, new UnsafeBuffer(new byte[40]), 0, 40)) {
+        while (queue.offer(1, 0, taken, new UnsafeBuffer(new byte[32]), 0, 32)) {
             taken++;
         }
         assertThat(taken).isEqualTo(512 / 80);
@@ -128,8 +128,8 @@ class ReadQueueTest {
         assertThat(queue.next(0)).isTrue();
         queue.remove();
 
-        assertThat(queue.offer(2, 0, 99, new UnsafeBuffer(new byte[40]), 0, 40)).isTrue();
-        assertThat(queue.offer(2, 0, 99, new UnsafeBuffer(new byte[40]), 0, 40)).isFalse();
+        assertThat(queue.offer(2, 0, 99, new UnsafeBuffer(new byte[32]), 0, 32)).isTrue();
+        assertThat(queue.offer(2, 0, 99, new UnsafeBuffer(new byte[32]), 0, 32)).isFalse();
     }
 
     /**
@@ -205,8 +205,8 @@ class ReadQueueTest {
         assertThatThrownBy(() -> new ReadQueue(1000, 10)).hasMessageContaining("capacityBytes=1000");
         assertThatThrownBy(() -> new ReadQueue(256, MAX_QUERY_LENGTH)).hasMessageContaining("at least 512 bytes");
         assertThatThrownBy(() -> ReadQueue.minCapacity(-1)).hasMessageContaining("maxQueryLength=-1");
-        assertThatThrownBy(() -> ReadQueue.minCapacity((1 << 29) - 47)).hasMessageContaining("out of range");
-        assertThat(ReadQueue.minCapacity((1 << 29) - 48)).isEqualTo(1 << 30);
+        assertThatThrownBy(() -> ReadQueue.minCapacity((1 << 29) - 55)).hasMessageContaining("out of range");
+        assertThat(ReadQueue.minCapacity((1 << 29) - 56)).isEqualTo(1 << 30);
     }
 
     @Test

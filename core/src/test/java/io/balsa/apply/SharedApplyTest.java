@@ -236,7 +236,7 @@ class SharedApplyTest {
         final List<Runnable> started = new ArrayList<>();
         int taken = 0;
         while (groups.size() < 50) {
-            final LateAnswers late = new LateAnswers(calls, large, () -> {});
+            final LateAnswers late = new LateAnswers(calls, large, () -> 0, () -> {});
             groups.add(late);
             started.clear();
             for (; late.hasRoom(); taken++) {

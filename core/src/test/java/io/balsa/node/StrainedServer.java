@@ -53,18 +53,21 @@ final class StrainedServer implements AutoCloseable {
     private static final int NUMBER_OFFSET = 8;
 
     final String address;
+    final ClientConfig.Builder clientConfig = ClientConfig.builder();
     final List<SessionEnd> sessionEnds = new ArrayList<>();
     /** Number of commands that were applied before an earlier one of their session, or twice. */
     int outOfOrder;
     /** Whether queries get late answers, from an executor that runs one in each step. */
     boolean answersLate;
+    /** If set, the node and its clients go on while a late answer runs, and this is called in each such millisecond. */
+    @Nullable
+    Runnable besideAnswer;
     /** Time that the next snapshot takes, during which memory is short. With 0, the service takes no snapshots. */
     long snapshotNs;
 
     private final Queue<Runnable> lateAnswers = new ArrayDeque<>();
     private final AtomicLong nowNs = new AtomicLong(1);
     private final List<Client> clients = new ArrayList<>();
-    private final ClientConfig.Builder clientConfig = ClientConfig.builder();
     private final Runnable work;
     private final AutoCloseable server;
     private final ReplicaView replica;
@@ -113,6 +116,10 @@ final class StrainedServer implements AutoCloseable {
         clients.addAll(added);
         runUntil(() -> added.stream().allMatch(client -> client.pipelined.isConnected()));
         return added;
+    }
+
+    long nowNs() {
+        return nowNs.get();
     }
 
     /** Runs until all clients have the results of all their requests. */
@@ -249,7 +256,15 @@ final class StrainedServer implements AutoCloseable {
         }
 
         private void answer(final int workMicros, final int replyBytes, final ResponseWriter response) {
-            nowNs.addAndGet(1000L * workMicros);
+            if (besideAnswer == null) {
+                nowNs.addAndGet(1000L * workMicros);
+            }
+            for (int micros = 0; besideAnswer != null && micros < workMicros; micros += 1000) {
+                nowNs.addAndGet(1_000_000);
+                besideAnswer.run();
+                clients.forEach(Client::step);
+                work.run();
+            }
             response.length(replyBytes);
         }
 

@@ -88,6 +88,7 @@ final class AccessMatrixTest {
                         "onSessionOpen",
                         "onSessionClose",
                         "onReceiveEvents",
+                        "onDeadline",
                         "onCommand",
                         "onQuery",
                         "onRelaxedQuery",

@@ -115,7 +115,7 @@ final class PortTable {
             PEER         MEMBER      Hello
             MONITORING   ANYONE      /metrics
             ETCD_METRICS ANYONE      /metrics
-            CLIENT       USE         ClientHello Ping StatusRequest SessionOpen SessionClose Command Query RelaxedQuery ReceiveEvents
+            CLIENT       USE         ClientHello Ping StatusRequest SessionOpen SessionClose Command Query RelaxedQuery ReceiveEvents Timeout
             CLIENT       USE         ChannelSwitch ChannelClose
             CLIENT       STORE_ADMIN Command.limitHistory Command.compact Command.putRole
             CLIENT       GROUP_ADMIN TakeSnapshot ReadSnapshot ChangeCluster.LEAD ChangeCluster.ADD_LEARNER ChangeCluster.ADD_VOTER

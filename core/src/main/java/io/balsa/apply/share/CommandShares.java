@@ -3,199 +3,170 @@ package io.balsa.apply.share;
 import io.balsa.client.request.WaitReason;
 import java.util.function.LongPredicate;
 import org.agrona.collections.Long2ObjectHashMap;
-import org.agrona.concurrent.NanoClock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts the unapplied commands of each session in one term of a leader, and weighs them by the time of the session's recent commands. This
- * is the node's only estimate of the service's speed.
+ * Says whether the log of a leader has room for the next command of a session, and how long its answer would take.
  *
- * <p>All commands must fit into a <em>budget</em> of work. A session may take twice what is still free of it. So one greedy session gets two
- * thirds, several get equal parts, and room remains for a modest one (Choudhury and Hahne, dynamic queue thresholds).
+ * <p>Both results are pure functions of the events in one term: the methods {@code on...}. Asking changes nothing, and no method reads a
+ * clock. A command cannot leave the log, so it must pass three limits:
  *
- * <p>Threading: the owner of the state; the duty cycle calls {@link #onCommit} at any time. Allocates only for a new session.
+ * <ul>
+ *   <li><b>Credit.</b> The next commands of a session may cost more than its last ones. So only its own applied commands raise their
+ *       number, as in the slow start of TCP.
+ *   <li><b>Share.</b> The log has a <em>budget</em> of work. A session may take an equal part of it, and more while the others leave it
+ *       free (Choudhury and Hahne, dynamic queue thresholds).
+ *   <li><b>Reserve.</b> A session without commands in the log needs neither, until the log holds a reserve beyond the budget.
+ * </ul>
+ *
+ * <p>Threading: the owner of the state; the duty cycle calls {@link #onCommitted} at any time. Allocates only for a new session.
  */
 public final class CommandShares {
     /** The budget if commits take no time. */
-    private static final long QUEUE_NS = 180_000_000;
-    /** The budget grows by this many commits, so that a single session keeps the state machine busy behind a slow disk. */
-    private static final int ROUNDS = 3;
-    /** A pause between two batches also counts as such a round, up to this length. A longer one may grow with the batch. */
-    private static final long MOST_PAUSE_NS = 500_000_000;
-    /** While a commit takes longer than this, a steady load continues. */
-    private static final long STALL_NS = 30_000_000;
-    /** Without trust, a command counts for this much. */
-    private static final long UNTRUSTED_NS = 6_000_000;
-    /** Beyond the budget, a session still gets one command or this much work, until the reserve is used up too. */
-    private static final long LEAST_SHARE_NS = 1_000_000;
+    static final long QUEUE_NS = 100_000_000;
+    /** The budget grows by this many rounds, so that a single session keeps the state machine busy behind a slow disk. */
+    static final double ROUNDS = 1.5;
+    /** A pause between two batches counts like a commit, up to this length. A longer one may grow with the batch. */
+    static final long MAX_PAUSE_NS = 400_000_000;
 
-    private static final long RESERVE_NS = 1_000_000_000;
-    /** The state machine works on one command while the next is committed. */
-    private static final int LEAST_COUNT = 2;
+    /** A session may take this many times what is free of the budget. So one takes nearly all, and several get equal parts. */
+    static final int FREE_SHARES = 8;
 
-    private static final int MANY_SESSIONS = 16;
-    /** Many sessions would fill the whole budget, although two thirds keep the state machine busy. */
-    private static final double MANY_PART = 0.8;
+    static final long RESERVE_NS = 1_000_000_000;
+    /** Limits the {@linkplain Account#unearnedCount unearned commands} of all sessions together. */
+    static final int MAX_UNEARNED_COUNT = 32;
+    /** The work in the log counts this many times for a deadline. The rest is for wrong estimates and the way of the answer. */
+    static final double MARGIN = 1.25;
 
-    private final long term;
-    private final long firstIndex;
-    private final NanoClock clock;
+    /** The cost of a session is the mean of at least this many commands. The group's follows faster. */
+    static final int MEAN_COUNT = 32;
+
+    private static final Account UNKNOWN = new Account(0, 0);
+
     private final LongPredicate isOpen;
-    private final Long2ObjectHashMap<Allowance> sessions = new Long2ObjectHashMap<>();
-    private final Allowance group = new Allowance(0);
-    private final Delay commit = new Delay();
-    private int sweepCount;
-    private double budgetNs;
-    /** The work of all sessions. */
-    private double workNs;
+    private final Long2ObjectHashMap<Account> sessions = new Long2ObjectHashMap<>();
+    private final Account group = new Account(0, Account.FIRST_COUNT);
+    /** Like the group, but with the times that the costs of the sessions had predicted. */
+    private final Account predicted = new Account(0, Account.FIRST_COUNT);
 
+    private final Delay commit = new Delay();
+    private long pauseNs;
+    private int sweepCount;
+
+    // Sums over the sessions.
+    private double sessionsNs;
+    private int unearnedCount;
     private int busyCount;
 
-    /** The session of the last {@link #whyWait}. */
-    private Allowance asking = group;
-
-    // The commands of one session that are being applied in a row.
-    private long runSessionId;
-    private int runCount;
-    private long runStartNs;
-
-    // The time within the commands of the last batch, and the pause in which the state machine could apply no others.
-    private long batchNs;
-    private long pauseNs;
-    private boolean isPausing;
-    // The part of the time that commands got, in the last two batches. A pause of the process spoils only one.
-    private double lastPart = 1;
-    private double earlierPart = 1;
-
-    /**
-     * @param firstIndex earlier entries do not count
-     * @param isOpen returns false for a session that may be forgotten
-     */
-    public CommandShares(final long term, final long firstIndex, final NanoClock clock, final LongPredicate isOpen) {
-        this.term = term;
-        this.firstIndex = firstIndex;
-        this.clock = clock;
+    /** @param isOpen returns false for a session that may be forgotten */
+    public CommandShares(final LongPredicate isOpen) {
         this.isOpen = isOpen;
     }
 
-    public long term() {
-        return term;
-    }
-
-    /** Returns the number of sessions with unapplied commands. */
-    public int busyCount() {
-        return busyCount;
-    }
-
-    /** Returns why the next command of a session does not fit, or null. If it is then appended, call {@link #onAppended}. */
+    /** Returns why the next command of a session does not fit, or null. */
     public @Nullable WaitReason whyWait(final long sessionId, final long nowNs) {
-        final long roundNs = commit.lengthNs(nowNs) + Math.min(pauseNs, MOST_PAUSE_NS);
-        final long periodNs = QUEUE_NS + ROUNDS * roundNs;
-        final double part = Math.max(lastPart, earlierPart);
-        budgetNs = periodNs * part;
-        asking = allowanceOf(sessionId);
-        final long tripNs = periodNs + (long) workNs;
-        asking.age(tripNs, nowNs);
-        group.age(tripNs, nowNs);
-        if (group.count >= LEAST_COUNT && Math.min(workNs, group.workNs()) > budgetNs + RESERVE_NS * part) {
-            return WaitReason.SERVICE;
-        }
-        if (group.count < LEAST_COUNT || asking.count == 0) {
+        // The state machine works on one command while the next is committed.
+        if (group.count() <= 1) {
             return null;
         }
-        final double shareNs = busyCount < MANY_SESSIONS
-                ? Math.max(2 * (budgetNs - workNs), budgetNs / (busyCount + 0.5))
-                : Math.max(shareAmongManyNs(), LEAST_SHARE_NS * part);
-        if (asking.workNs() + asking.costNs / 2 >= shareNs) {
+        final double budgetNs = QUEUE_NS + ROUNDS * (commit.usualNs() + Math.min(pauseNs, MAX_PAUSE_NS));
+        final double workNs = workNs();
+        if (workNs > budgetNs + RESERVE_NS) {
+            return WaitReason.SERVICE;
+        }
+        final Account own = sessions.getOrDefault(sessionId, UNKNOWN);
+        if (own.count() == 0) {
+            return null;
+        }
+        final double shareNs = Math.max(budgetNs / busyCount, FREE_SHARES * (budgetNs - workNs));
+        // A correction of the work is divided in proportion to the sessions' own costs.
+        if ((own.count() + 0.5) * own.costNs() * workNs > shareNs * sessionsNs) {
             return WaitReason.SHARE;
         }
-        final long leastCount = periodNs / UNTRUSTED_NS;
-        final long stallNs = ROUNDS * (roundNs - STALL_NS);
-        final boolean isTrusted = asking.trustsOneMore(leastCount, stallNs);
-        return group.trustsOneMore(2 * leastCount, stallNs) && isTrusted ? null : WaitReason.BURST;
+        final boolean mayStart = own.count() < Account.FIRST_COUNT && unearnedCount < MAX_UNEARNED_COUNT;
+        return own.count() < own.credit(nowNs) || mayStart ? null : WaitReason.BURST;
     }
 
     /**
-     * If few commands are slow, most of many sessions look cheap, so the mean of the group counts too. A session asks when its last command
-     * is answered, and nothing may be free at that point of any round. So it gets at least an equal part.
+     * Returns how much time the next command of a session needs, from the end of the log to its caller. Old measurements fade, because
+     * refused commands cannot correct them.
      */
-    private double shareAmongManyNs() {
-        final double allNs = MANY_PART * budgetNs;
-        final double equalNs = allNs / busyCount * Math.min(1, asking.costNs / Math.max(1, group.costNs));
-        return Math.max(2 * (allNs - Math.max(workNs, group.workNs())), equalNs);
+    public long neededNs(final long sessionId, final long nowNs) {
+        final Account own = sessions.getOrDefault(sessionId, UNKNOWN);
+        final double commitNs = Math.max(commit.usualNs() * group.freshness(nowNs), commit.openNs(nowNs));
+        final double workNs = workNs();
+        final double meanNs = group.freshCostNs(nowNs);
+        // An old cost of the session still counts as far as the group confirms it.
+        final double ownNs =
+                own.costNs() == 0 ? meanNs : Math.max(own.freshCostNs(nowNs), Math.min(own.costNs(), meanNs));
+        return (long) (Math.max(commitNs, workNs) + (MARGIN - 1) * workNs + ownNs);
     }
 
-    private Allowance allowanceOf(final long sessionId) {
-        Allowance found = sessions.get(sessionId);
-        if (found == null) {
-            if (sessions.size() > sweepCount) {
-                sessions.keySet().removeIf(id -> !isOpen.test(id) && allowanceOf(id).count == 0);
-                sweepCount = 2 * sessions.size();
-            }
-            found = new Allowance(group.costNs);
-            sessions.put(sessionId, found);
-        }
-        return found;
+    /**
+     * Returns the work in the log. The costs of the sessions miss pauses, rare slow commands, and a service that has become slow. So their
+     * sum grows by the recent error, but at most to what the mean cost of the group explains.
+     */
+    private double workNs() {
+        final double correctedNs = sessionsNs * group.costNs() / Math.max(1, predicted.costNs());
+        return Math.max(sessionsNs, Math.min(correctedNs, group.workNs()));
     }
 
-    public void onAppended(final long index, final long nowNs) {
-        busyCount += asking.count == 0 ? 1 : 0;
-        asking.onTaken();
-        group.onTaken();
-        workNs += asking.costNs;
+    public void onAppended(final long sessionId, final long index, final long nowNs) {
+        final Account own = accountOf(sessionId);
+        sum(own, -1);
+        own.onAppended(nowNs);
+        sum(own, 1);
+        group.onAppended(nowNs);
+        predicted.onAppended(nowNs);
         commit.follow(index, nowNs);
     }
 
-    public void onCommit(final long index) {
+    /** Returns whether {@link #onCommitted} would measure anything. */
+    boolean awaits(final long index) {
+        return commit.endsBy(index);
+    }
+
+    void onCommitted(final long index, final long nowNs) {
         if (commit.endsBy(index)) {
-            commit.end(clock.nanoTime());
+            commit.end(nowNs);
         }
     }
 
-    /** Called before each command is applied. Reads the clock only if its session differs from that of the previous one. */
-    public void onCommand(final long entryTerm, final long index, final long sessionId) {
-        if (entryTerm == term && index >= firstIndex) {
-            if (runCount == 0 || sessionId != runSessionId) {
-                endRun(clock.nanoTime());
-                runSessionId = sessionId;
+    /** Called when some commands of one session were applied in a row. */
+    void onApplied(final long sessionId, final int count, final long spentNs, final long nowNs) {
+        final Account own = accountOf(sessionId);
+        predicted.onApplied(count, count * own.costNs(), nowNs);
+        sum(own, -1);
+        own.onApplied(count, spentNs, nowNs);
+        sum(own, 1);
+        group.onApplied(count, spentNs, nowNs);
+        // Rounding errors must not add up.
+        sessionsNs = busyCount == 0 ? 0 : sessionsNs;
+    }
+
+    /** Called with the time after a batch in which no command could be applied: the state was written, or queries or other groups ran. */
+    void onPause(final long lengthNs) {
+        pauseNs = lengthNs;
+        group.charge(lengthNs);
+    }
+
+    private void sum(final Account own, final int sign) {
+        sessionsNs += sign * own.workNs();
+        unearnedCount += sign * own.unearnedCount();
+        busyCount += own.count() > 0 ? sign : 0;
+    }
+
+    private Account accountOf(final long sessionId) {
+        Account found = sessions.get(sessionId);
+        if (found == null) {
+            if (sessions.size() > sweepCount) {
+                sessions.keySet()
+                        .removeIf(id -> !isOpen.test(id) && accountOf(id).count() == 0);
+                sweepCount = 2 * sessions.size();
             }
-            runCount++;
+            found = new Account(Math.max(1, group.costNs()), MEAN_COUNT);
+            sessions.put(sessionId, found);
         }
-    }
-
-    /** Called after the last entry of a batch. A pause begins, in which the state is written, or queries and other groups run. */
-    public void onEntriesApplied() {
-        if (runCount > 0) {
-            endRun(clock.nanoTime());
-            isPausing = true;
-        }
-    }
-
-    /** Called when a batch is written, and no committed entry waits. */
-    public void onIdle() {
-        if (isPausing) {
-            endRun(clock.nanoTime());
-        }
-    }
-
-    private void endRun(final long nowNs) {
-        final long spentNs = Math.max(runCount, nowNs - runStartNs);
-        runStartNs = nowNs;
-        if (isPausing) {
-            isPausing = false;
-            pauseNs = spentNs;
-            earlierPart = lastPart;
-            lastPart = (double) batchNs / (batchNs + pauseNs);
-            batchNs = 0;
-        } else if (runCount > 0) {
-            final Allowance own = allowanceOf(runSessionId);
-            final double othersNs = workNs - own.workNs();
-            own.onApplied(runCount, spentNs, budgetNs);
-            group.onApplied(runCount, spentNs, budgetNs);
-            workNs = group.count == 0 ? 0 : othersNs + own.workNs();
-            busyCount -= own.count == 0 ? 1 : 0;
-            batchNs += spentNs;
-            runCount = 0;
-        }
+        return found;
     }
 }

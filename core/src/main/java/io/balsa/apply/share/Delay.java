@@ -7,6 +7,7 @@ public final class Delay {
     private long index = NONE;
     private long startNs;
     private long lastNs;
+    private long earlierNs;
 
     /** Follows an entry, unless an earlier one is still on its way. */
     public void follow(final long newIndex, final long nowNs) {
@@ -24,6 +25,7 @@ public final class Delay {
     /** Called when the followed entry has reached the stage. */
     public void end(final long nowNs) {
         index = NONE;
+        earlierNs = lastNs;
         lastNs = Math.max(0, nowNs - startNs);
     }
 
@@ -34,6 +36,16 @@ public final class Delay {
 
     /** Returns the time of the last entry, or that of the current one if it is already longer. */
     public long lengthNs(final long nowNs) {
-        return index == NONE ? lastNs : Math.max(lastNs, nowNs - startNs);
+        return Math.max(lastNs, openNs(nowNs));
+    }
+
+    /** Returns the shorter time of the last two entries, which a single stall does not change. */
+    long usualNs() {
+        return Math.min(lastNs, earlierNs);
+    }
+
+    /** Returns for how long the current entry has been on its way, or 0. */
+    long openNs(final long nowNs) {
+        return index == NONE ? 0 : nowNs - startNs;
     }
 }

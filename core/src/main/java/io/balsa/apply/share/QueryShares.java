@@ -6,13 +6,12 @@ import org.agrona.collections.Long2LongCounterMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the queue of slow queries short. When they have kept others waiting for {@link #QUEUE_NS}, each connection gets a last slice of time.
+ * Keeps the queue of slow queries short. When they have kept others waiting for {@link Decision#PATIENCE_NS}, each connection gets a last slice of time.
  * Its further queries are deferred, until the queue is empty.
  *
  * <p>Threading: the owner of the state.
  */
 public final class QueryShares {
-    private static final long QUEUE_NS = 100_000_000;
     private static final long SLICE_NS = 2_000_000;
 
     private final WaitTimes waits;
@@ -20,6 +19,7 @@ public final class QueryShares {
     private @Nullable Long2LongCounterMap spentNs;
 
     private long queuedNs;
+    private long batchNs;
     private boolean areQueriesLeft;
 
     public QueryShares(final WaitTimes waits) {
@@ -30,12 +30,14 @@ public final class QueryShares {
     public void onQueriesLeft(final long slowNs) {
         areQueriesLeft = true;
         queuedNs += slowNs;
+        batchNs = slowNs;
         waits.add(WaitReason.QUERIES, slowNs);
     }
 
     public void endTurn() {
         if (!areQueriesLeft) {
             queuedNs = 0;
+            batchNs = 0;
             if (spentNs != null) {
                 spentNs.clear();
             }
@@ -45,7 +47,12 @@ public final class QueryShares {
 
     /** Returns whether the last slices have begun, so that each query must be timed. */
     public boolean isEnding() {
-        return queuedNs >= QUEUE_NS;
+        return queuedNs >= Decision.PATIENCE_NS;
+    }
+
+    /** Returns whether a query with this much time left would miss its deadline, if it took as long as the last batch. */
+    public boolean isLate(final long leftNs) {
+        return Decision.isLate(leftNs, batchNs, queuedNs);
     }
 
     public boolean isUsedUp(final long connectionId) {

@@ -270,14 +270,21 @@ public final class OutstandingRequests {
      * Copies unsent requests to a connection, oldest first. Stops when the connection has no room, or when {@link #sentCount} reaches
      * {@code mostSent}.
      *
+     * @param notices null if the node is not told the deadlines
      * @return number of requests copied
      */
-    public int pump(final FrameSink out, final int mostSent) {
-        return pump(out, mostSent, NO_FIELD, 0);
+    public int pump(final FrameSink out, final @Nullable TimeoutNotices notices, final long nowNs, final int mostSent) {
+        return pump(out, notices, nowNs, mostSent, NO_FIELD, 0);
     }
 
-    /** Like {@link #pump(FrameSink, int)}, and first writes a value to eight bytes of each frame. */
-    public int pump(final FrameSink out, final int mostSent, final int offsetInFrame, final long value) {
+    /** Like {@link #pump(FrameSink, TimeoutNotices, long, int)}, and first writes a value to eight bytes of each frame. */
+    public int pump(
+            final FrameSink out,
+            final @Nullable TimeoutNotices notices,
+            final long nowNs,
+            final int mostSent,
+            final int offsetInFrame,
+            final long value) {
         int count = 0;
         while (nextToSend < next) {
             final int slot = slot(nextToSend);
@@ -289,7 +296,7 @@ public final class OutstandingRequests {
                 if (offsetInFrame != NO_FIELD) {
                     buffer.putLong(offset + offsetInFrame, value, ByteOrder.LITTLE_ENDIAN);
                 }
-                if (!out.append(buffer, offset, (int) slots[slot + STATE])) {
+                if (!tryAppend(out, notices, nowNs, slot, offset)) {
                     return count;
                 }
                 slots[slot + STATE] |= IN_DOUBT_HERE | bitOf(out);
@@ -301,10 +308,21 @@ public final class OutstandingRequests {
         return count;
     }
 
+    private boolean tryAppend(
+            final FrameSink out,
+            final @Nullable TimeoutNotices notices,
+            final long nowNs,
+            final int slot,
+            final int offset) {
+        return (notices == null || notices.tryTell(out, slots[slot + DEADLINE], nowNs))
+                && out.append(buffer, offset, (int) slots[slot + STATE]);
+    }
+
     /** Sends an unanswered request on a different connection. Returns false if there is no room. */
-    public boolean move(final long sequence, final FrameSink out) {
+    public boolean move(
+            final long sequence, final FrameSink out, final @Nullable TimeoutNotices notices, final long nowNs) {
         final int slot = slot(sequence);
-        final boolean isSent = out.append(buffer, offset(slot), (int) slots[slot + STATE]);
+        final boolean isSent = tryAppend(out, notices, nowNs, slot, offset(slot));
         if (isSent) {
             sentCount += has(slot, SENT) ? 0 : 1;
             slots[slot + STATE] = (slots[slot + STATE] & ~SENT) | bitOf(out);

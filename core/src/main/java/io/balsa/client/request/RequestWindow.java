@@ -8,7 +8,7 @@ package io.balsa.client.request;
  *   <li><b>Long answers.</b> A node disconnects a client that has too many unread answers. If the client then sent all its requests again,
  *       the node would disconnect it again.
  *   <li><b>A node says so.</b> After a deferral, the window is what the node has taken. After a host has ended the connection, the window
- *       halves, and grows back slowly.
+ *       halves. If the node sets about the same limit again, the window grows slowly for a while, so that few requests are sent twice.
  * </ul>
  *
  * <p>Threading: one owner.
@@ -23,15 +23,23 @@ public final class RequestWindow {
     private static final int MEAN_ANSWERS = 16;
     /** Each answer widens the window by this many requests, as fast as a leader lets a burst grow. */
     private static final int GROWTH = 3;
-    /** In slow growth, the window grows by one request for this many answers. */
-    private static final int SLOW_GROWTH_ANSWERS = 8;
+    /** In slow growth, the window takes a step of one request for this many answers. */
+    private static final int STEP_ANSWERS = 4;
+    /** Slow growth lasts for two steps, and at least this long. A node that is still overloaded says so within that time. */
+    private static final long SLOW_GROWTH_NS = 250_000_000;
 
     private final int mostSize;
     private int size;
-    private int slowUntilSize;
-    private boolean isCutByNode;
     private int meanBytes;
-    private int answersSinceGrowth;
+    private boolean isCutByNode;
+    /** Whether no answer has arrived since the last cut, so that more deferrals may follow. */
+    private boolean isCutting;
+    /** What the node has recently taken. Up to this size, the window always grows quickly. */
+    private int takenSize;
+
+    private boolean isSlow;
+    private long cutNs;
+    private int answersSinceCut;
 
     public RequestWindow(final int mostSize) {
         this.mostSize = mostSize;
@@ -51,13 +59,20 @@ public final class RequestWindow {
         return isCutByNode ? WaitReason.DEFERRED : WaitReason.ANSWERS;
     }
 
-    public void onAnswer(final int lengthBytes) {
+    public void onAnswer(final int lengthBytes, final long nowNs) {
         meanBytes += (lengthBytes - meanBytes) / MEAN_ANSWERS;
-        if (size >= slowUntilSize) {
+        if (isCutting) {
+            isCutting = false;
+            // A limit that has doubled since the last cut is still rising.
+            isSlow = size < 2 * takenSize;
+            takenSize = Math.max(size, (takenSize + size) / 2);
+        }
+        if (!isSlow || size < takenSize) {
             size = Math.min(mostSize, size + GROWTH);
-        } else if (++answersSinceGrowth >= Math.min(size, SLOW_GROWTH_ANSWERS)) {
-            answersSinceGrowth = 0;
-            size++;
+        } else if (++answersSinceCut % STEP_ANSWERS == 0) {
+            size = Math.min(mostSize, size + 1);
+        } else {
+            isSlow = !hasTakenTwoSteps() || nowNs - cutNs < SLOW_GROWTH_NS;
         }
         if ((long) size * meanBytes > ANSWER_BYTES) {
             size = Math.max(1, ANSWER_BYTES / meanBytes);
@@ -66,18 +81,19 @@ public final class RequestWindow {
     }
 
     /** Called when the node had no room for this many requests. */
-    public void onOverloaded(final int sentCount) {
+    public void onOverloaded(final int sentCount, final long nowNs) {
         if (sentCount > 0) {
-            shrinkTo(Math.min(size, sentCount) / 2);
-            slowUntilSize = Math.min(mostSize, 2 * size);
+            shrinkTo(Math.min(size, sentCount) / 2, nowNs);
         }
     }
 
     /** Called when the node has room for only this many requests. */
-    public void shrinkTo(final int count) {
+    public void shrinkTo(final int count, final long nowNs) {
         size = Math.max(1, Math.min(size, count));
         isCutByNode = true;
-        slowUntilSize = 0;
+        isCutting = true;
+        cutNs = nowNs;
+        answersSinceCut = 0;
     }
 
     /** Returns whether some of this many requests wait because a node has said so. */
@@ -85,8 +101,13 @@ public final class RequestWindow {
         return isCutByNode && count > size;
     }
 
-    /** Doubles the window without an answer. */
+    /** Widens the window without an answer. This counts as a step of slow growth. */
     public void widen() {
-        size = Math.min(mostSize, 2 * size);
+        size = Math.min(mostSize, (hasTakenTwoSteps() ? 1 + GROWTH : 2) * size);
+        answersSinceCut += STEP_ANSWERS;
+    }
+
+    private boolean hasTakenTwoSteps() {
+        return answersSinceCut >= 2 * STEP_ANSWERS;
     }
 }

@@ -88,7 +88,7 @@ class OutstandingRequestsTest {
         add(20);
         sent();
         add(20);
-        requests.pump(other, Integer.MAX_VALUE);
+        requests.pump(other, null, 0, Integer.MAX_VALUE);
 
         requests.rewind(other);
 
@@ -101,7 +101,7 @@ class OutstandingRequestsTest {
         add(20);
         sent();
         add(20);
-        requests.pump(other, Integer.MAX_VALUE);
+        requests.pump(other, null, 0, Integer.MAX_VALUE);
 
         requests.rewind(out);
         requests.rewind(other);
@@ -217,7 +217,7 @@ class OutstandingRequestsTest {
 
     /** Sends everything, verifies the checksums and returns the sequences of the frames. */
     private List<Long> send(final OutstandingRequests requests) {
-        requests.pump(out, Integer.MAX_VALUE);
+        requests.pump(out, null, 0, Integer.MAX_VALUE);
         final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try {
             out.flush(Channels.newChannel(bytes));

@@ -136,6 +136,39 @@ class FairShareTest {
         limited.failures.keySet().removeAll(List.of(ResponseStatus.NOT_LEADER, ResponseStatus.OUTCOME_UNKNOWN));
     }
 
+    /** The service can do 200 requests a second. */
+    @ParameterizedTest
+    @CsvSource({
+        "NODE, false, 1, 130", "NODE, false, 1, 300", "HOST, false, 16, 130", "INLINE, false, 16, 300",
+                "NODE, false, 200, 130",
+        "HOST, false, 200, 300", "NODE, true, 1, 300", "HOST, true, 16, 130", "INLINE, true, 16, 300",
+                "NODE, true, 200, 130",
+        "HOST, true, 200, 300"
+    })
+    void shouldTurnTheCapacityIntoAnswersUnderOverload(
+            final Front front, final boolean areQueries, final int count, final int percent) {
+        start(front, 0);
+        final List<LoadedCaller> limited = Stream.generate(() -> cluster.open(ClientConfig.builder()
+                        .requestTimeout(Duration.ofSeconds(1))
+                        .retainedBytes(64 << 10)
+                        .connectionBufferBytes(16 << 10)))
+                .limit(count)
+                .toList();
+        cluster.run(1);
+        limited.forEach(caller ->
+                (areQueries ? caller.queries : caller.commands).send(2.0 * percent / count, number -> SLOW_NS / 2));
+        cluster.run(6);
+        limited.forEach(caller -> caller.failures.clear());
+
+        cluster.run(5);
+
+        assertThat(cluster.workedSeconds()).isGreaterThan(4.5);
+        limited.forEach(caller -> caller.failures.remove(ResponseStatus.NOT_LEADER));
+        if (areQueries) {
+            limited.forEach(caller -> caller.failures.remove(ResponseStatus.OUTCOME_UNKNOWN));
+        }
+    }
+
     @Test
     void shouldNotStarveAGreedyClientBesideCallersThatWaitForEachAnswer() {
         final List<LoadedCaller> callers = start(Front.NODE, 40);
@@ -309,8 +342,10 @@ class FairShareTest {
 
         assertThat(calls.longestMs()).isBetween(500L, 1010L);
         assertThat(calls.answered).as("answers in spite of the overload").isGreaterThan(areQueries ? 20 : 150);
-        assertThat(limited.failures.remove(areQueries ? ResponseStatus.OUTCOME_UNKNOWN : ResponseStatus.NOT_LEADER))
-                .isPositive();
+        assertThat(limited.failures.remove(ResponseStatus.NOT_LEADER)).isPositive();
+        if (areQueries) {
+            limited.failures.remove(ResponseStatus.OUTCOME_UNKNOWN);
+        }
     }
 
     @ParameterizedTest
@@ -331,7 +366,9 @@ class FairShareTest {
         final LoadedCaller greedy = start(front, 1).get(0);
         greedy.commands.send(GREEDY, number -> SLOW_NS);
         cluster.run(3);
-        assertThat(longWaits(cluster.leader().metrics())).containsExactly("balsa_wait_share_seconds_total");
+        assertThat(longWaits(cluster.leader().metrics()))
+                .contains("balsa_wait_share_seconds_total")
+                .isSubsetOf("balsa_wait_share_seconds_total", "balsa_wait_service_seconds_total");
         assertThat(longWaits(greedy.client.metrics())).containsExactly("balsa_client_wait_deferred_seconds_total");
         assertThat(longWaits(modest.client.metrics())).isEmpty();
 

@@ -113,7 +113,8 @@ public final class FollowerLag implements Part {
             final boolean isFar = lag.lengthNs(nowNs) > FAR_NS;
             wasFar |= isFar;
             // A distance that the load does not use is not kept for a later burst.
-            mostDistance = Math.min(mostDistance, (double) (raft.lastIndex() - successorIndex + REPORTED_ENTRIES))
+            final long usedDistance = raft.lastIndex() - successorIndex;
+            mostDistance = Math.min(mostDistance, (double) ((isFar ? 1 : 2) * usedDistance + REPORTED_ENTRIES))
                     + (isFar ? -STEP : STEP) * (double) (index - successorIndex);
             apply.backlog().onFollowersWork();
         }
