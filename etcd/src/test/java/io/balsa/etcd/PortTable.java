@@ -122,9 +122,10 @@ final class PortTable {
             CLIENT       GROUP_ADMIN ChangeCluster.REMOVE ChangeCluster.JOIN ChangeCluster.REQUIRE_ZONES ChangeCluster.LIFT_ZONES
             CLIENT       GROUP_ADMIN ChangeCluster.ADD_WITNESS
             CLIENT       USE         HostRequest.LIST HostRequest.INVENTORY HostRequest.GONE HostRequest.INIT
-            CLIENT       HOST_ADMIN  HostRequest.CREATE HostRequest.JOIN HostRequest.REMOVE HostRequest.DISCARD HostRequest.LEAD
+            CLIENT       GROUP_ADMIN HostRequest.CREATE
+            CLIENT       HOST_ADMIN  HostRequest.JOIN HostRequest.REMOVE HostRequest.DISCARD HostRequest.LEAD
             CLIENT       HOST_ADMIN  HostRequest.REPLACE HostRequest.MARK HostRequest.STANDING HostRequest.HOSTS HostRequest.RECORD
-            CLIENT       HOST_ADMIN  HostRequest.LED_GROUPS
+            CLIENT       HOST_ADMIN  HostRequest.LED_GROUPS HostRequest.CLAIM HostRequest.ENDED
             CLIENT       HOST_ADMIN  Restore.CLAIM Restore.CHECK Restore.WRITE Restore.ADOPT Restore.START Restore.JOIN Restore.RETIRE
             CLIENT       HOST_ADMIN  Restore.REPLAY Restore.READ Restore.RELEASE
             ETCD         USE         Range Put DeleteRange Txn Watch LeaseGrant LeaseRevoke LeaseKeepAlive LeaseTimeToLive LeaseLeases
