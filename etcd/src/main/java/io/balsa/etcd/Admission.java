@@ -12,8 +12,9 @@ import java.util.concurrent.TimeUnit;
  * @param roundTripNs time of an answer without a queue, as last measured
  * @param provenNs the part of that time which a later call has needed, too; one slow round trip, such as an election, refuses no call
  * @param measuredNs when the round trip was last measured
+ * @param refusedNs when a call was last refused
  */
-record Admission(int window, long roundTripNs, long provenNs, long measuredNs) {
+record Admission(int window, long roundTripNs, long provenNs, long measuredNs, long refusedNs) {
     /** So many calls may always be in the store. They count as no queue, so their answers measure the round trip. */
     static final int MIN_WINDOW = 2;
 
@@ -48,7 +49,7 @@ record Admission(int window, long roundTripNs, long provenNs, long measuredNs) {
     }
 
     static Admission start(final long nowNs) {
-        return new Admission(FIRST_WINDOW, 0, 0, nowNs);
+        return new Admission(FIRST_WINDOW, 0, 0, nowNs, nowNs);
     }
 
     /** Returns for how long a call with this timeout may wait in the gateway. */
@@ -68,7 +69,12 @@ record Admission(int window, long roundTripNs, long provenNs, long measuredNs) {
                 (int) Math.max(least, fitting),
                 newRoundTripNs,
                 Math.min(isLater ? roundTripNs : provenNs, tookNs),
-                measures ? nowNs : measuredNs);
+                measures ? nowNs : measuredNs,
+                refusedNs);
+    }
+
+    Admission onRefusal(final long nowNs) {
+        return new Admission(window, roundTripNs, provenNs, measuredNs, nowNs);
     }
 
     /**
@@ -79,10 +85,12 @@ record Admission(int window, long roundTripNs, long provenNs, long measuredNs) {
     Decision decide(final long waitedNs, final long remainingNs, final long nowNs, final int inStore) {
         final boolean isOutdated = inStore == 0 && nowNs - measuredNs >= MEMORY_NS;
         final double neededNs = isOutdated ? 0 : Math.max(provenNs, MARGIN * targetNs(provenNs) * inStore / window);
-        if (remainingNs > neededNs) {
-            return Decision.SEND;
+        if (waitedNs < remainingNs) {
+            return remainingNs > neededNs ? Decision.SEND : Decision.WAIT;
         }
-        return waitedNs < remainingNs ? Decision.WAIT : Decision.REFUSE;
+        // If calls are refused anyway, the store gets those that have the most time to spare.
+        final boolean isOverloaded = nowNs - refusedNs < waitedNs;
+        return remainingNs > neededNs && !isOverloaded ? Decision.SEND : Decision.REFUSE;
     }
 
     /** Returns the time that a call should take while the window is full. */

@@ -114,18 +114,20 @@ final class StoreQueue {
                 return;
             }
             if (call.remainingNs() != Long.MAX_VALUE) {
-                request.expiry = timer.schedule(() -> refuse(request), Admission.longestWaitNs(call.remainingNs()));
+                request.expiry = timer.schedule(() -> refuse(request, true), Admission.longestWaitNs(call.remainingNs()));
             }
         }
-        call.whenEnded(() -> refuse(request));
+        call.whenEnded(() -> refuse(request, false));
     }
 
-    private void refuse(final Request request) {
+    private void refuse(final Request request, final boolean isLate) {
         synchronized (this) {
             if (request.inStore > 0 || request.isDone()) {
                 return;
             }
-            calls.remove(request.call().connection(), request);
+            if (calls.remove(request.call().connection(), request) && isLate) {
+                admission = admission.onRefusal(clock.nanoTime());
+            }
             stopExpiry(request);
         }
         request.completeExceptionally(refusal.get());
@@ -152,6 +154,10 @@ final class StoreQueue {
         if (isPostponed) {
             limitWait(request);
         } else {
+            if (request.call != null) {
+                // Otherwise the call would keep the request, and with it the response, until it ends.
+                request.call.whenEnded(() -> {});
+            }
             try {
                 request.complete(response.get());
             } catch (final OutOfMemoryError e) {
@@ -237,6 +243,7 @@ final class StoreQueue {
                 return next;
             }
             // The timer refuses the call. Many clients repeat a call at once, so an early refusal would only add work.
+            admission = admission.onRefusal(nowNs);
         }
         return null;
     }

@@ -126,6 +126,17 @@ class AdmissionTest {
     }
 
     @Test
+    void shouldAnswerInTimeUnderOverloadAlthoughTheStorePauses() {
+        for (int i = 0; i < 20; i++) {
+            offer(300, 500 * MS, 200 * MS, 10);
+            busyUntilNs += 50 * MS;
+        }
+        pass(SECOND);
+
+        assertThat(calls.stream().filter(call -> call.startNs > SECOND && !call.endsInTime()).count()).isZero();
+    }
+
+    @Test
     void shouldRefuseNothingBelowTheCapacityAlsoAfterAnOverload() {
         offer(300, 3 * SECOND, SECOND, 5);
         pass(SECOND);

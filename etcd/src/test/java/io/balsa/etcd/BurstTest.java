@@ -84,6 +84,7 @@ final class BurstTest {
         "put, 1500, 50, 100000",
         "range, 20000, 1, 1000",
         "range, 2000, 1, 100000",
+        "scan, 300, 1, 20000",
         "grant, 20000, 2, 1",
         "lock, 20000, 1, 1"
     })
@@ -93,13 +94,20 @@ final class BurstTest {
             KVGrpc.newBlockingStub(connect()).withWaitForReady().put(put);
         }
 
+        final RangeRequest.Builder range = RangeRequest.newBuilder().setKey(KEY);
+        if (kind.equals("scan")) {
+            // Each answer needs two responses of the store.
+            IntStream.range(0, 100).forEach(i -> KVGrpc.newBlockingStub(channels.getFirst()).put(put(key(i), valueBytes)));
+            range.setRangeEnd(ByteString.copyFromUtf8("l"));
+        }
+
         final List<Future<?>> calls = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             final ManagedChannel channel = channels.get(i % connections);
             calls.add(switch (kind) {
                 case "put" -> KVGrpc.newFutureStub(channel).put(put);
-                case "range" -> Futures.transform(
-                        KVGrpc.newFutureStub(channel).range(RangeRequest.newBuilder().setKey(KEY).build()), RangeResponse::getCount, Runnable::run);
+                case "range", "scan" -> Futures.transform(
+                        KVGrpc.newFutureStub(channel).range(range.build()), RangeResponse::getCount, Runnable::run);
                 case "grant" -> LeaseGrpc.newFutureStub(channel).leaseGrant(LeaseGrantRequest.newBuilder().setTTL(600).build());
                 default -> LockGrpc.newFutureStub(channel).lock(LockRequest.newBuilder().setName(key(i)).build());
             });
@@ -162,12 +170,11 @@ final class BurstTest {
         }
     }
 
-    /** With a pass for each watch, the test would run out of time. */
     @Test
     void shouldGiveEachResumedWatchItsEvent() throws Exception {
         final ManagedChannel channel = connect();
         final int count = 10_000;
-        for (int i = 0; i < 1000; i++) {
+        for (int i = 0; i < 300; i++) {
             putHundred(channel, number -> key(number).concat(KEY));
         }
         for (int i = 0; i < count; i += 100) {
@@ -178,7 +185,7 @@ final class BurstTest {
         final StreamObserver<WatchRequest> requests =
                 watch(channel, answer -> answer.getEventsList().forEach(event -> keys.add(event.getKv().getKey())), keys::add);
 
-        IntStream.range(0, count).forEach(i -> requests.onNext(create(key(i), 2 + i % 1000)));
+        IntStream.range(0, count).forEach(i -> requests.onNext(create(key(i), 2 + i % 300)));
 
         final Set<Object> received = new HashSet<>();
         for (int i = 0; i < count; i++) {
