@@ -28,6 +28,7 @@ import io.balsa.simulation.fault.Fault;
 import io.balsa.simulation.fault.FaultKind;
 import io.balsa.simulation.fault.FaultPlan;
 import io.balsa.simulation.groups.HostDamage;
+import io.balsa.simulation.groups.LifeJudge;
 import io.balsa.simulation.groups.RangeMachine;
 import io.balsa.simulation.run.FaultInjector;
 import io.balsa.simulation.safety.Checkers;
@@ -109,6 +110,8 @@ final class HostsRun implements SimHosts {
         overseer.judge.await(
                 5, () -> Arrays.stream(FOUNDERS).allMatch(id -> host(id).groups().length == 2) ? null : "no groups");
         startPrograms();
+        new LifeJudge(cluster).run();
+        repeatCreations();
         final FaultInjector injector = new FaultInjector(cluster);
         injector.plan(plan().draw(seed, cluster.machines().size()));
         while (scheduler.nowNs() < STORM_SECONDS * SECOND_NS) {
@@ -134,6 +137,16 @@ final class HostsRun implements SimHosts {
             countMovedReplicas();
         }
         live();
+    }
+
+    /** The first groups move, and the first range may merge away. A founder that starts again must not found them a second time. */
+    private void repeatCreations() {
+        cluster.scheduler().after(SECOND_NS / 2, this::repeatCreations);
+        final RaftHost host = host(FOUNDERS[random.below(FOUNDERS.length)]);
+        if (host != null) {
+            Futures.ignore(host.create(Route.REGISTER_GROUP, FOUNDERS));
+            Futures.ignore(host.create(Route.FIRST_GROUP, FOUNDERS));
+        }
     }
 
     private boolean hasPlacement() {

@@ -7,6 +7,7 @@ import io.balsa.monitoring.MetricsText;
 import io.balsa.node.RaftHost;
 import io.balsa.ranges.client.Futures;
 import io.balsa.ranges.protocol.Key;
+import io.balsa.ranges.protocol.Route;
 import io.balsa.ranges.protocol.Span;
 import io.balsa.simulation.SimRandom;
 import io.balsa.simulation.SimViolation;
@@ -23,7 +24,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The life of a store after the faults of a {@link HostsRun}. Groups end in a calm, and then twice while a host is dead. The first host returns,
+ * The life of a store after the faults of a {@link HostsRun}. Groups end in a calm, a running host may be drained, and groups end twice while a host is dead. The first host returns,
  * and the second one is drained. The real check, probes and metrics must turn green each time, without a repair.
  */
 final class Life {
@@ -56,6 +57,9 @@ final class Life {
     void run() {
         awaitGreen("after the faults");
         passCalm();
+        if (random.happens(0.5)) {
+            drainRunningHost();
+        }
         final SimMachine returning = loseHost();
         if (random.happens(0.7)) {
             overseer.count("new disks");
@@ -69,6 +73,18 @@ final class Life {
         final int goneId = loseHost().nodeId();
         await(() -> admin().drain(goneId));
         awaitGreen("after the drain of host " + goneId);
+    }
+
+    /** The host must stay empty while ranges split, and while placement looks for room. */
+    private void drainRunningHost() {
+        final SimMachine drained = anyHolderOf(Route.REGISTER_GROUP);
+        await(() -> admin().drain(drained.nodeId()));
+        await(() -> hostOf(drained).groups().length == 0 ? null : admin().drain(drained.nodeId()) + "; not empty");
+        addTable();
+        awaitGreen("beside the drained host " + drained.nodeId());
+        overseer.judge.require(hostOf(drained).groups().length == 0, Invariant.GREEN, () -> "a drained host is filled");
+        admin().readmit(drained.nodeId());
+        overseer.count("drains of running hosts");
     }
 
     private void passCalm() {

@@ -50,6 +50,7 @@ public final class FaultPlan {
     private boolean hasGroups;
     private boolean hasPlacement;
     private boolean hasBadHosts;
+    private boolean hasTenants;
     private boolean mixesAll;
     private boolean beginsSmall;
     private boolean isUpgrade;
@@ -216,6 +217,11 @@ public final class FaultPlan {
         return withPlacement();
     }
 
+    FaultPlan withTenants() {
+        hasTenants = true;
+        return withPlacement();
+    }
+
     FaultPlan withStories() {
         hasStories = true;
         return this;
@@ -282,6 +288,7 @@ public final class FaultPlan {
         plan.hasGroups = hasGroups;
         plan.hasPlacement = hasPlacement;
         plan.hasBadHosts = hasBadHosts;
+        plan.hasTenants = hasTenants;
         plan.nodes = nodes;
         plan.mixesAll = mixesAll;
         plan.beginsSmall = beginsSmall;
@@ -428,6 +435,11 @@ public final class FaultPlan {
     /** Returns whether that script is {@link io.balsa.simulation.scale.TroubleRun}. */
     public boolean hasBadHosts() {
         return hasBadHosts;
+    }
+
+    /** Returns whether that script is {@link io.balsa.simulation.scale.TenantRun}. */
+    public boolean hasTenants() {
+        return hasTenants;
     }
 
     /** Returns whether the events follow scripts, see {@link io.balsa.simulation.story.StoryRun}. */

@@ -488,6 +488,7 @@ public final class FaultPlans {
                     .withPlacement(),
             new FaultPlan("fleet", 0).withPlacement().withNodes(6),
             new FaultPlan("trouble", 0).withBadHosts().withNodes(7),
+            new FaultPlan("tenants", 0).withTenants().withNodes(6),
             new FaultPlan("beyond", 0).withLostMajorities(),
             new FaultPlan("log", 0).withALogAlone(),
             new FaultPlan("slow", 0).withSlowLinks().withNodes(3),

@@ -58,6 +58,7 @@ public final class GroupCluster implements SimHosts {
         cluster.runHosts(this);
         cluster.start();
         operator.run();
+        new LifeJudge(cluster).run();
         callers.forEach(GroupCaller::run);
     }
 

@@ -28,6 +28,7 @@ final class GroupOperator {
     static final int REPLICAS = 3;
     private static final long LOOK_NS = 20_000_000;
     private static final double DISCARDS_PER_LOOK = 0.05;
+    private static final double REPEATS_PER_LOOK = 0.01;
 
     private final SimCluster cluster;
     private final GroupTable groups;
@@ -127,10 +128,8 @@ final class GroupOperator {
                 && groups.alive().stream().allMatch(SimGroup::survivesAHost)) {
             loss.onWhole();
         }
+        groups.all().subList(0, RangeMachine.FIRST_GROUPS).forEach(this::found);
         for (final SimGroup group : groups.alive()) {
-            if (group.id() < RangeMachine.FIRST_GROUPS) {
-                found(group);
-            }
             final SimReplica leader = settledLeader(group);
             final Move move = moves.get(group.id());
             if (leader != null && move != null) {
@@ -153,14 +152,17 @@ final class GroupOperator {
         }
     }
 
+    /** An application repeats its creations at each start, whatever has become of the groups. */
     private void found(final SimGroup group) {
         final int hosts = cluster.machines().size();
         final int[] members = IntStream.range(0, Math.min(REPLICAS, hosts))
                 .map(i -> 1 + (group.id() + i) % hosts)
                 .toArray();
         for (final int member : members) {
-            if (group.on(member).isVacant() && !group.on(member).wasEverDropped()) {
+            if (group.isAlive() && group.on(member).isVacant() && !group.on(member).wasEverDropped()) {
                 group.on(member).create(members);
+            } else if (loss.areGroupsFounded() && random.happens(REPEATS_PER_LOOK)) {
+                group.on(member).repeatCreation(members);
             }
         }
     }

@@ -165,6 +165,14 @@ final class SimReplica {
         ask(Promise.PRESENT, host -> host.create(groupId, members));
     }
 
+    /** The call may do nothing, so it promises nothing. */
+    void repeatCreation(final int[] members) {
+        final SteppedHost host = machine.host();
+        if (host != null) {
+            final CompletableFuture<Void> unused = host.host().create(groupId, members);
+        }
+    }
+
     void join(final int[] firstMembers) {
         ask(Promise.PRESENT, host -> host.join(groupId, firstMembers));
     }

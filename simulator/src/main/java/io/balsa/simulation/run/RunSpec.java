@@ -5,6 +5,7 @@ import io.balsa.simulation.fault.Fault;
 import io.balsa.simulation.fault.FaultPlan;
 import io.balsa.simulation.fault.RunResult;
 import io.balsa.simulation.scale.FleetRun;
+import io.balsa.simulation.scale.TenantRun;
 import io.balsa.simulation.scale.TroubleRun;
 import io.balsa.simulation.story.StoryRun;
 import java.util.ArrayList;
@@ -64,6 +65,9 @@ public record RunSpec(long seed, FaultPlan plan, int nodeCount, List<Integer> ke
         }
         if (plan.hasGroups()) {
             return new GroupsRun(this).run();
+        }
+        if (plan.hasTenants()) {
+            return new TenantRun(seed).run();
         }
         if (plan.hasPlacement()) {
             return plan.hasBadHosts() ? new TroubleRun(seed).run() : new FleetRun(seed, nodeCount).run(line -> {});

@@ -40,6 +40,7 @@ import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntFunction;
 import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.agrona.collections.Long2LongCounterMap;
@@ -157,6 +158,21 @@ final class ScaleCluster {
                         tcp,
                         random,
                         faults.apply(id)));
+    }
+
+    SimOperator newOperator() {
+        return new SimOperator(scheduler, tcp, random);
+    }
+
+    /** Returns the client addresses of the listed hosts. */
+    String clientAddresses() {
+        return IntStream.rangeClosed(1, listedHosts)
+                .mapToObj(id -> member(id).clientAddress())
+                .collect(Collectors.joining(","));
+    }
+
+    SimDisk diskOf(final int id) {
+        return Objects.requireNonNull(disks.get(id));
     }
 
     void cutPower(final int id) {

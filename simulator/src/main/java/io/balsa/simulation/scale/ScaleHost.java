@@ -20,6 +20,8 @@ import io.balsa.simulation.cluster.RequestAlarm;
 import io.balsa.simulation.tcp.SimTcp;
 import java.util.Objects;
 import java.util.Random;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -60,6 +62,19 @@ final class ScaleHost {
                     @Override
                     public long timeMs() {
                         return TimeUnit.NANOSECONDS.toMillis(scheduler.nowNs());
+                    }
+
+                    @Override
+                    public ExecutorService newRestoreThreads() {
+                        return new CallerThread();
+                    }
+
+                    @Override
+                    public Executor after(final long delayMs) {
+                        return task -> scheduler.after(TimeUnit.MILLISECONDS.toNanos(delayMs), () -> {
+                            task.run();
+                            wakeUp();
+                        });
                     }
 
                     @Override
