@@ -108,7 +108,7 @@ public final class HostAdmin {
             final HostSurvey survey = calls.survey(firstGroupId, lastId(firstGroupId, count));
             final List<Integer> present =
                     members.stream().filter(survey.hosts()::containsKey).toList();
-            if (2 * present.size() <= members.size()) {
+            if (survey.groups().size() < count && 2 * present.size() <= members.size()) {
                 members.forEach(hostId -> HostCalls.addressOf(survey, hostId));
             }
             if (!survey.unseenGroups().isEmpty()) {

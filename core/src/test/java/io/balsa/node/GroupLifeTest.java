@@ -79,6 +79,20 @@ class GroupLifeTest extends CountingHosts {
     }
 
     @Test
+    @Thorough
+    void shouldAcceptTheOneCallWhenItsHostsWereDrainedAndStopped() {
+        start(2, settings -> settings.adminUsers("*"));
+        admin().create(7, 1, 2);
+        add(2, 7);
+        admin().drain(2, line -> {});
+        hosts.stop(2);
+
+        admin().create(7, 1, 2);
+
+        assertThat(add(1, 7)).isEqualTo(2);
+    }
+
+    @Test
     void shouldRefuseAnIdThatOtherHostsHaveJustTaken() {
         start(2, settings -> settings);
         hosts.create(IntStream.of(7), 1);
