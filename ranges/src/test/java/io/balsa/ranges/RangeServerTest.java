@@ -110,8 +110,9 @@ class RangeServerTest {
     void shouldCompleteAFoundingThatWasInterrupted() throws IOException {
         try (LocalStore hosts = LocalStore.unstarted(folder, 3, SMALL)) {
             try (SharedDatabase database = SharedDatabase.open(folder.resolve("unused"), 1 << 20);
-                    RaftHost first = RaftHost.launch(
-                            HostSettings.adapt(hosts.configOf(1)), new Machines(database, 1 << 20)::create)) {
+                    RaftHost first = launch(hosts, 1, database);
+                    RaftHost _ = launch(hosts, 2, database);
+                    RaftHost _ = launch(hosts, 3, database)) {
                 Spin.join(first.create(0, 1, 2, 3));
             }
             hosts.start(1);
@@ -123,6 +124,11 @@ class RangeServerTest {
             awaitHealth(hosts);
             assertThat(keyCount(hosts)).isZero();
         }
+    }
+
+    /** Starts a host that creates no group by itself. */
+    private static RaftHost launch(final LocalStore hosts, final int id, final SharedDatabase database) {
+        return RaftHost.launch(HostSettings.adapt(hosts.configOf(id)), new Machines(database, 1 << 20)::create);
     }
 
     @ParameterizedTest

@@ -277,7 +277,8 @@ public final class IdClaims {
         final boolean isDue = Math.abs(nowNs - sweptAtNs) >= SWEEP_NS;
         if (isDue) {
             sweptAtNs = nowNs;
-            waitingSweeps = waiting.isEmpty() ? 0 : waitingSweeps + 1;
+            // A cluster that has not begun says so itself.
+            waitingSweeps = waiting.isEmpty() || local.clusterVerdict() != Verdict.PROVEN ? 0 : waitingSweeps + 1;
             if (waitingSweeps == WARNING_SWEEPS) {
                 EventLog.logForHost(
                         System.Logger.Level.WARNING,
