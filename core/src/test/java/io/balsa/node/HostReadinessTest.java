@@ -79,12 +79,13 @@ class HostReadinessTest extends CountingHosts {
     @Test
     @Thorough
     void shouldWaitForALostReplicaWhileItsOtherHostIsSilent() {
-        begin("*");
+        // New groups need two witnesses beside the silent and the emptied host.
+        start(4, settings -> settings.adminUsers("*").set(NodeSetting.MONITORING_PORT, Ports.free()));
         hosts.create(IntStream.of(2), 2, 3);
         Spin.poll(() -> hosts.inventory(1).holdersOf(2).count() == 2);
-        hosts.create(IntStream.of(0, 1), 1);
         hosts.stop(2);
         empty(3);
+        hosts.create(IntStream.of(0, 1), 1, 3);
 
         awaitPage(3, LACKS_GROUP_2);
         HostAdmin.of(ClientConfig.of(hosts.clientAddresses())).remove(2, 1, 2, 3);
