@@ -506,7 +506,8 @@ class RestingGroupsTest extends SteppedHosts {
     void shouldStartANewReplicaWhenItsFolderHasRoom(final boolean failsInMachine) {
         refused = (hostId, call) -> failsInMachine && call.equals("open");
         startOnDisk(1);
-        meetTheOthers();
+        IntStream.of(2, 3).forEach(this::start);
+        ticksUntil(hosts.get(1).initCluster()::isDone);
         run(ELECTION_TICKS);
         disks[0].leaveRoom(failsInMachine ? Long.MAX_VALUE : 0);
         final CompletableFuture<Void> created = hosts.get(1).create(0, 1);
