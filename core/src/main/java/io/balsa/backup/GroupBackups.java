@@ -99,7 +99,12 @@ public final class GroupBackups {
                         .create(addresses, file, GroupSet::asPart, timeout);
                 return BackupSplits.childIds(disk, file);
             };
-            new HostsBackup(disk, () -> calls.survey(0, Integer.MAX_VALUE, goneIds), copy, ToolEnvironment.current()::nanoTime, progress)
+            new HostsBackup(
+                            disk,
+                            () -> calls.survey(0, Integer.MAX_VALUE, goneIds),
+                            copy,
+                            ToolEnvironment.current()::nanoTime,
+                            progress)
                     .create(folder.toAbsolutePath());
         }
     }

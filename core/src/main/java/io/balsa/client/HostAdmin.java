@@ -139,7 +139,10 @@ public final class HostAdmin {
     private static void forAll(final List<Integer> hostIds, final IntConsumer action) {
         HostCalls.await(CompletableFuture.allOf(hostIds.stream()
                 .map(id -> CompletableFuture.runAsync(
-                        () -> action.accept(id), task -> ToolEnvironment.current().newThread(task, "balsa-admin").start()))
+                        () -> action.accept(id),
+                        task -> ToolEnvironment.current()
+                                .newThread(task, "balsa-admin")
+                                .start()))
                 .toArray(CompletableFuture<?>[]::new)));
     }
 

@@ -38,7 +38,8 @@ class EndedGroupFilesTest {
                 IntStream.rangeClosed(1, 3).forEach(hosts::start);
             } else {
                 Spin.until(() -> IntStream.rangeClosed(1, 3)
-                        .noneMatch(id -> Files.exists(directory.resolve("host-" + id + "/loops/0/log/0000000001.log"))));
+                        .noneMatch(
+                                id -> Files.exists(directory.resolve("host-" + id + "/loops/0/log/0000000001.log"))));
             }
 
             assertThat(filesWithSecret(directory)).isEmpty();

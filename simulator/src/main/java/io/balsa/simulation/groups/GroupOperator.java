@@ -159,7 +159,9 @@ final class GroupOperator {
                 .map(i -> 1 + (group.id() + i) % hosts)
                 .toArray();
         for (final int member : members) {
-            if (group.isAlive() && group.on(member).isVacant() && !group.on(member).wasEverDropped()) {
+            if (group.isAlive()
+                    && group.on(member).isVacant()
+                    && !group.on(member).wasEverDropped()) {
                 group.on(member).create(members);
             } else if (loss.areGroupsFounded() && random.happens(REPEATS_PER_LOOK)) {
                 group.on(member).repeatCreation(members);

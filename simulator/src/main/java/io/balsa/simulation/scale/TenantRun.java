@@ -107,8 +107,9 @@ public final class TenantRun {
                         .ifPresent(tenant -> service.create(tenant.id, service.voters(operator.usedIds())));
             case 4 -> service.any(this::isSteady).ifPresent(tenant -> service.split(tenant, service.add().id));
             case 5 ->
-                service.any(this::isSteady).ifPresent(parent -> service.any(Tenant::isUsed)
-                        .ifPresent(used -> service.split(parent, used.id)));
+                service.any(this::isSteady)
+                        .ifPresent(parent ->
+                                service.any(Tenant::isUsed).ifPresent(used -> service.split(parent, used.id)));
             case 6, 7 -> service.any(this::isSteady).ifPresent(service::end);
             case 8, 9, 10 -> strike(anyRunning());
             case 11, 12, 13, 14, 15 -> {
@@ -198,12 +199,11 @@ public final class TenantRun {
 
     private static String problemOf(final Tenant tenant, final HostSurvey survey) {
         final boolean exists = survey.groups().containsKey(tenant.id);
-        final String problem =
-                switch (tenant.life) {
-                    case LIVING -> exists || tenant.isInUse() ? survey.problemOf(tenant.id) : "";
-                    case ENDED -> exists ? "still has replicas" : "";
-                    case RESTORING, ENDING -> "the command does not succeed";
-                };
+        final String problem = switch (tenant.life) {
+            case LIVING -> exists || tenant.isInUse() ? survey.problemOf(tenant.id) : "";
+            case ENDED -> exists ? "still has replicas" : "";
+            case RESTORING, ENDING -> "the command does not succeed";
+        };
         return problem.isEmpty()
                 ? ""
                 : "group=" + tenant.id + ", life=" + tenant.life + ": " + problem + ": "

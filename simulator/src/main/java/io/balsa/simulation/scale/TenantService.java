@@ -121,7 +121,7 @@ final class TenantService {
                         replica == null ? 0 : replica.replica().local().origin().committedNumber();
                 if (replica != null && number != 0) {
                     Objects.requireNonNull(tenants.get(groupId))
-.onOrigin(hostId, number, replica.raft().lastIndex() >= Origin.RESTORE_STEP);
+                            .onOrigin(hostId, number, replica.raft().lastIndex() >= Origin.RESTORE_STEP);
                 }
             }
         }

@@ -1,9 +1,9 @@
 package io.balsa.simulation.scale;
 
 import io.balsa.simulation.service.RegisterMachine;
+import io.balsa.snapshot.SnapshotSource;
 import io.balsa.statemachine.CommittedCommand;
 import io.balsa.statemachine.ResponseWriter;
-import io.balsa.snapshot.SnapshotSource;
 import io.balsa.statemachine.StateMachine;
 import io.balsa.statemachine.StateSnapshot;
 import java.nio.charset.StandardCharsets;
