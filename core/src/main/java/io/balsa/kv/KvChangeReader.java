@@ -39,7 +39,10 @@ final class KvChangeReader {
     KvChanges read(final KvRange range, final long fromRevision, final boolean withPrevious) {
         final KvChanges part = readTruncated(List.of(range), fromRevision, withPrevious, false);
         return new KvChanges(
-                part.revision(), part.nextRevision(), 0, part.changes().stream().map(this::complete).toList());
+                part.revision(),
+                part.nextRevision(),
+                0,
+                part.changes().stream().map(this::complete).toList());
     }
 
     /**
@@ -49,7 +52,10 @@ final class KvChangeReader {
      * @param withCompacted whether to also return changes that are compacted, but that the node has not deleted yet
      */
     KvChanges readTruncated(
-            final List<KvRange> ranges, final long fromRevision, final boolean withPrevious, final boolean withCompacted) {
+            final List<KvRange> ranges,
+            final long fromRevision,
+            final boolean withPrevious,
+            final boolean withCompacted) {
         final int flags = withPrevious ? KvItemLayout.WITH_PREVIOUS : 0;
         KvChanges part = part(ranges, fromRevision, 0, withCompacted ? flags | KvItemLayout.WITH_COMPACTED : flags);
         final List<KvChange> changes = new ArrayList<>();
@@ -84,7 +90,8 @@ final class KvChangeReader {
      * Reads the changes up to {@code lastRevision}, without the records that these changes replaced. Later reads include such records
      * again.
      */
-    private KvChanges readWithoutPrevious(final List<KvRange> ranges, final long fromRevision, final long lastRevision) {
+    private KvChanges readWithoutPrevious(
+            final List<KvRange> ranges, final long fromRevision, final long lastRevision) {
         final KvChanges found = readTruncated(ranges, fromRevision, false, true);
         return new KvChanges(
                 found.revision(),

@@ -49,14 +49,18 @@ final class KvRangeSet {
     /** Returns the keys of all ranges. */
     static KvRangeSet of(final Collection<KvRange> ranges) {
         final List<Span> joined = new ArrayList<>();
-        ranges.stream().map(Span::of).filter(span -> !span.isEmpty()).sorted(BY_START).forEachOrdered(span -> {
-            final Span last = joined.isEmpty() ? null : joined.getLast();
-            if (last == null || (last.end.length > 0 && Arrays.compareUnsigned(last.end, span.from) < 0)) {
-                joined.add(span);
-            } else if (last.endsBefore(span)) {
-                joined.set(joined.size() - 1, new Span(last.from, span.end));
-            }
-        });
+        ranges.stream()
+                .map(Span::of)
+                .filter(span -> !span.isEmpty())
+                .sorted(BY_START)
+                .forEachOrdered(span -> {
+                    final Span last = joined.isEmpty() ? null : joined.getLast();
+                    if (last == null || (last.end.length > 0 && Arrays.compareUnsigned(last.end, span.from) < 0)) {
+                        joined.add(span);
+                    } else if (last.endsBefore(span)) {
+                        joined.set(joined.size() - 1, new Span(last.from, span.end));
+                    }
+                });
         return new KvRangeSet(joined);
     }
 
@@ -65,7 +69,9 @@ final class KvRangeSet {
         final Span wanted = Span.of(range);
         final int found = Collections.binarySearch(spans, wanted, BY_START);
         final int index = found >= 0 ? found : -found - 2;
-        return wanted.isEmpty() ? !spans.isEmpty() : index >= 0 && !spans.get(index).endsBefore(wanted);
+        return wanted.isEmpty()
+                ? !spans.isEmpty()
+                : index >= 0 && !spans.get(index).endsBefore(wanted);
     }
 
     /**

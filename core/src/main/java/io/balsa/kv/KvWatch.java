@@ -104,7 +104,11 @@ public final class KvWatch implements AutoCloseable {
         if (first < changes.size() && !isClosed) {
             final List<KvChange> missing = Collections.unmodifiableList(changes.subList(first, changes.size()));
             if (!batch.lost().isEmpty()) {
-                missing.stream().map(batch.lost()::get).filter(Objects::nonNull).findFirst().ifPresent(this::endAsCompacted);
+                missing.stream()
+                        .map(batch.lost()::get)
+                        .filter(Objects::nonNull)
+                        .findFirst()
+                        .ifPresent(this::endAsCompacted);
             }
             if (isClosed || !ask(receiver -> receiver.onChanges(missing, batch.nextRevision() - 1))) {
                 isPaused = true;

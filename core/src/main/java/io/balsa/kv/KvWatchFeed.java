@@ -34,7 +34,8 @@ final class KvWatchFeed {
      * @param nextRevision first revision that the read has not covered
      * @param lost the changes whose values a compaction has discarded, each with the oldest revision that is still known
      */
-    record Batch(long revision, long nextRevision, Map<KvWatchGroup, List<KvChange>> changes, Map<KvChange, Long> lost) {}
+    record Batch(
+            long revision, long nextRevision, Map<KvWatchGroup, List<KvChange>> changes, Map<KvChange, Long> lost) {}
 
     KvWatchFeed(final UnaryOperator<byte[]> queries) {
         reader = new KvChangeReader(queries);
@@ -94,7 +95,9 @@ final class KvWatchFeed {
             final List<KvWatchGroup> groups = index.find(change.record().key());
             if (change.revision() < next && !groups.isEmpty()) {
                 final KvChange whole = complete(change, batch);
-                groups.forEach(group -> batch.changes.computeIfAbsent(group, _ -> new ArrayList<>()).add(whole));
+                groups.forEach(group -> batch.changes
+                        .computeIfAbsent(group, _ -> new ArrayList<>())
+                        .add(whole));
             }
         }
         return batch;

@@ -190,7 +190,9 @@ public final class KvWatchHub implements AutoCloseable {
         Thread.interrupted();
         checkRights();
         startGathered();
-        hasWatches = !current.isEmpty() || !recent.watches().isEmpty() || !older.watches().isEmpty();
+        hasWatches = !current.isEmpty()
+                || !recent.watches().isEmpty()
+                || !older.watches().isEmpty();
         try {
             final long startNs = System.nanoTime();
             final boolean hasFollowed = follow();
@@ -263,7 +265,9 @@ public final class KvWatchHub implements AutoCloseable {
     }
 
     private List<KvWatch> currentWatches() {
-        return current.groups().stream().flatMap(group -> group.watches.stream()).toList();
+        return current.groups().stream()
+                .flatMap(group -> group.watches.stream())
+                .toList();
     }
 
     private void onMoved(final KvWatch watch) {

@@ -20,10 +20,12 @@ class KvRangeSetTest {
             final KvRangeSet readable = KvRangeSet.of(allowed);
             final List<KvRange> watched = ranges(random);
             watched.forEach(range -> assertThat(readable.contains(range)).isEqualTo(KvCoverage.covers(allowed, range)));
-            final KvRangeSet wanted = KvRangeSet.of(watched.stream().filter(readable::contains).toList());
+            final KvRangeSet wanted =
+                    KvRangeSet.of(watched.stream().filter(readable::contains).toList());
             final int count = 1 + random.nextInt(4);
 
-            final List<KvRange> cover = wanted.widenedTo(count).within(readable, wanted).ranges();
+            final List<KvRange> cover =
+                    wanted.widenedTo(count).within(readable, wanted).ranges();
 
             assertThat(wanted.widenedTo(count).ranges()).hasSizeLessThanOrEqualTo(count);
             assertThat(cover)

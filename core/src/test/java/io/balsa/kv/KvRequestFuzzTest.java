@@ -106,7 +106,14 @@ final class KvRequestFuzzTest {
             // Also reaches the operations that have no case here.
             case 3, 4 -> plain(fuzz, fuzz.below(40), new byte[0]);
             case 5, 6 -> read(fuzz).toQuery(option(fuzz));
-            case 7 -> KvChanges.query(Stream.generate(() -> range(fuzz)).limit(fuzz.oneIn(2) ? 1 : fuzz.below(40)).toList(), fuzz.number(), option(fuzz), fuzz.below(256));
+            case 7 ->
+                KvChanges.query(
+                        Stream.generate(() -> range(fuzz))
+                                .limit(fuzz.oneIn(2) ? 1 : fuzz.below(40))
+                                .toList(),
+                        fuzz.number(),
+                        option(fuzz),
+                        fuzz.below(256));
             case 8 -> KvLeaseLayout.grant(fuzz.number(), fuzz.number());
             case 9 -> KvLeaseLayout.renew(fuzz.number(), fuzz.number());
             case 10 ->

@@ -266,7 +266,9 @@ class KvResumedWatchesTest {
         final KvWatchHub unused = new KvWatchHub(this::query, 60_000);
         unused.close();
         final KvWatchIndex index = new KvWatchIndex();
-        Stream.of("a", "z").map(KvRange::key).forEach(key -> index.add(new KvWatch(unused, key, 2, false, new Log(key, 2))));
+        Stream.of("a", "z")
+                .map(KvRange::key)
+                .forEach(key -> index.add(new KvWatch(unused, key, 2, false, new Log(key, 2))));
         final KvWatchFeed feed = new KvWatchFeed(this::query);
         feed.read(index, 2, false);
         final long withOneRange = answeredBytes.get();
@@ -291,7 +293,9 @@ class KvResumedWatchesTest {
         write(keys);
         final UnaryOperator<byte[]> limited = query -> query.length < 9000 ? query(query) : new byte[0];
         try (KvWatchHub hub = new KvWatchHub(limited, 1)) {
-            new Log(KvRange.between(new byte[] {2}, new byte[] {1}), 2).start(hub).awaitAll();
+            new Log(KvRange.between(new byte[] {2}, new byte[] {1}), 2)
+                    .start(hub)
+                    .awaitAll();
             keys.forEach(key -> new Log(KvRange.key(key), 2).start(hub));
 
             logs.forEach(Log::awaitAll);
@@ -305,7 +309,9 @@ class KvResumedWatchesTest {
         for (int i = 0; i < REVISIONS; i++) {
             write(Stream.concat(
                             Stream.of("a/" + i, "z/" + i),
-                            IntStream.range(2, KEYS_PER_REVISION).mapToObj(busy -> "m/" + busy % 49).distinct())
+                            IntStream.range(2, KEYS_PER_REVISION)
+                                    .mapToObj(busy -> "m/" + busy % 49)
+                                    .distinct())
                     .toList());
         }
         write(List.of("m/1"));
@@ -342,7 +348,8 @@ class KvResumedWatchesTest {
 
     private byte[] query(final byte[] query) {
         final UnsafeBuffer bytes = new UnsafeBuffer(query);
-        final int start = query[0] == KvRequestLayout.AS_USER ? KvRequestLayout.HEADER_LENGTH + KvLogins.TOKEN_LENGTH : 0;
+        final int start =
+                query[0] == KvRequestLayout.AS_USER ? KvRequestLayout.HEADER_LENGTH + KvLogins.TOKEN_LENGTH : 0;
         final int item = start + KvRequestLayout.HEADER_LENGTH;
         final boolean asksForChanges = query[start] == KvRequestLayout.CHANGES;
         if (isOld && asksForChanges && item + bytes.getInt(item) < query.length) {

@@ -35,8 +35,8 @@ class KvWatchIndexTest {
                                     .filter(watch -> watch.range().contains(key))
                                     .toList());
                     assertThat(watches)
-                            .allMatch(watch ->
-                                    !watch.range().contains(key) || index.cover(3, KvRangeSet.ALL).stream().anyMatch(range -> range.contains(key)));
+                            .allMatch(watch -> !watch.range().contains(key)
+                                    || index.cover(3, KvRangeSet.ALL).stream().anyMatch(range -> range.contains(key)));
                     assertThat(index.segmentCount()).isLessThanOrEqualTo(2 * watches.size() + 1);
                     assertThat(index.isPreviousWanted())
                             .isEqualTo(watches.stream().anyMatch(KvWatch::withPrevious));

@@ -98,8 +98,11 @@ class AuthoritiesTest {
     void shouldReportTheExpiryOfAnAuthorityThatIsOnlyForClients() throws IOException {
         final TestAuthority authority = new TestAuthority(folder);
         authority.issue(TlsMode.REQUIRED, "own", "-validity", "400");
-        final long clientsEnd = authority.issue(TlsMode.REQUIRED, "clients", "-ext", "bc:c", "-validity", "5").expirySeconds();
-        Files.writeString(authority.authorities(), Files.readString(folder.resolve("clients.pem")), StandardOpenOption.APPEND);
+        final long clientsEnd = authority
+                .issue(TlsMode.REQUIRED, "clients", "-ext", "bc:c", "-validity", "5")
+                .expirySeconds();
+        Files.writeString(
+                authority.authorities(), Files.readString(folder.resolve("clients.pem")), StandardOpenOption.APPEND);
 
         final PemContexts contexts = new PemContexts(
                 new PemFiles(folder.resolve("own.pem"), folder.resolve("own.key"), authority.authorities()));

@@ -2,7 +2,6 @@ package io.balsa.etcd;
 
 import io.balsa.access.Caller;
 import io.balsa.etcd.call.Status;
-import io.balsa.etcd.call.StatusException;
 import io.balsa.etcd.memory.CallMemory;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;

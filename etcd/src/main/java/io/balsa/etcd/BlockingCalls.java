@@ -1,6 +1,5 @@
 package io.balsa.etcd;
 
-import io.balsa.etcd.call.StatusException;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;

@@ -93,7 +93,8 @@ final class HttpBodies extends ChannelInboundHandlerAdapter {
 
     /** Counts a sweep, and returns whether the client has stalled within a body while memory is scarce. */
     boolean sweep(final boolean isReading) {
-        stillSweeps = (countedBytes > 0 || turn != null) && isReading && memory.isScarceForRequests() ? stillSweeps + 1 : 0;
+        stillSweeps =
+                (countedBytes > 0 || turn != null) && isReading && memory.isScarceForRequests() ? stillSweeps + 1 : 0;
         return stillSweeps > MessageMemory.MOST_STILL_SWEEPS;
     }
 

@@ -205,7 +205,8 @@ final class HttpCalls extends SimpleChannelInboundHandler<FullHttpRequest> {
     }
 
     private boolean mustWait() {
-        return bodies.awaitsTurn() || (!isEndless() && waiting.size() >= (memory.requests().isScarce() ? 1 : FEW_WAITING));
+        return bodies.awaitsTurn()
+                || (!isEndless() && waiting.size() >= (memory.requests().isScarce() ? 1 : FEW_WAITING));
     }
 
     private void readOn() {

@@ -50,7 +50,8 @@ final class HttpPacer extends ChannelDuplexHandler {
             while (!unread.isEmpty() && !mustWait.getAsBoolean()) {
                 final ByteBuf bytes = unread.element();
                 final long length = Math.max(SLICE_BYTES, missingBodyBytes.getAsLong());
-                next.fireChannelRead(length < bytes.readableBytes() ? bytes.readRetainedSlice((int) length) : unread.remove());
+                next.fireChannelRead(
+                        length < bytes.readableBytes() ? bytes.readRetainedSlice((int) length) : unread.remove());
             }
         } finally {
             isFeeding = false;

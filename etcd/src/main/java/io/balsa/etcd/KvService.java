@@ -54,26 +54,15 @@ final class KvService {
 
     List<ApiMethod<?, ?>> methods() {
         return List.of(
-                ApiMethod.unary(
-                        NAME + "Range",
-                        "/v3/kv/range",
-                        RangeRequest.class,
-                        RangeResponse.class,
-                        this::range),
-                ApiMethod.unary(
-                        NAME + "Put", "/v3/kv/put", PutRequest.class, PutResponse.class, this::put),
+                ApiMethod.unary(NAME + "Range", "/v3/kv/range", RangeRequest.class, RangeResponse.class, this::range),
+                ApiMethod.unary(NAME + "Put", "/v3/kv/put", PutRequest.class, PutResponse.class, this::put),
                 ApiMethod.unary(
                         NAME + "DeleteRange",
                         "/v3/kv/deleterange",
                         DeleteRangeRequest.class,
                         DeleteRangeResponse.class,
                         this::delete),
-                ApiMethod.unary(
-                        NAME + "Txn",
-                        "/v3/kv/txn",
-                        TxnRequest.class,
-                        TxnResponse.class,
-                        this::transaction),
+                ApiMethod.unary(NAME + "Txn", "/v3/kv/txn", TxnRequest.class, TxnResponse.class, this::transaction),
                 ApiMethod.unary(
                         NAME + "Compact",
                         "/v3/kv/compaction",

@@ -52,7 +52,8 @@ final class Locks {
         this(access, source, login, () -> {});
     }
 
-    private Locks(final StoreAccess access, final ClientWatches source, final @Nullable String login, final Runnable onWait) {
+    private Locks(
+            final StoreAccess access, final ClientWatches source, final @Nullable String login, final Runnable onWait) {
         this.onWait = onWait;
         store = access.as(login);
         this.login = login;

@@ -79,7 +79,10 @@ final class NodeStoreAccess implements StoreAccess, AutoCloseable {
     }
 
     private StoreQueue newQueue() {
-        return new StoreQueue(System::nanoTime, (task, delayNs) -> timer.schedule(task, delayNs, TimeUnit.NANOSECONDS), this::refusal);
+        return new StoreQueue(
+                System::nanoTime,
+                (task, delayNs) -> timer.schedule(task, delayNs, TimeUnit.NANOSECONDS),
+                this::refusal);
     }
 
     private StatusException refusal() {
@@ -109,7 +112,9 @@ final class NodeStoreAccess implements StoreAccess, AutoCloseable {
     }
 
     private CompletableFuture<byte[]> command(final byte[] command, final @Nullable ApiCall<?> call) {
-        return history.isDone() ? send(command, null, call) : awaitHistory().thenCompose(done -> send(command, null, call));
+        return history.isDone()
+                ? send(command, null, call)
+                : awaitHistory().thenCompose(done -> send(command, null, call));
     }
 
     private CompletableFuture<Void> awaitHistory() {
@@ -210,7 +215,8 @@ final class NodeStoreAccess implements StoreAccess, AutoCloseable {
     }
 
     /** @param mode null for a command */
-    private CompletableFuture<byte[]> send(final byte[] bytes, final @Nullable ReadMode mode, final @Nullable ApiCall<?> call) {
+    private CompletableFuture<byte[]> send(
+            final byte[] bytes, final @Nullable ReadMode mode, final @Nullable ApiCall<?> call) {
         final StoreQueue queue = mode == null ? commands : mode.isLocal() ? localQueries : queries;
         final Reply reply = new Reply(queue, bytes, mode, call);
         queue.add(reply);
@@ -251,7 +257,11 @@ final class NodeStoreAccess implements StoreAccess, AutoCloseable {
         private final @Nullable ReadMode mode;
         private byte[] request;
 
-        Reply(final StoreQueue queue, final byte[] request, final @Nullable ReadMode mode, final @Nullable ApiCall<?> call) {
+        Reply(
+                final StoreQueue queue,
+                final byte[] request,
+                final @Nullable ReadMode mode,
+                final @Nullable ApiCall<?> call) {
             super(request.length, call);
             this.queue = queue;
             this.request = request;

@@ -104,7 +104,9 @@ abstract class ServedCall<A extends Record> implements ApiCall<A> {
 
     @Override
     public final boolean hasRoomFor(final int answerBytes) {
-        return answerBytes <= SHORT_ANSWER_BYTES || !isUnary() || limits.hasRoomForRead(answerBytes, hasUnsentAnswers());
+        return answerBytes <= SHORT_ANSWER_BYTES
+                || !isUnary()
+                || limits.hasRoomForRead(answerBytes, hasUnsentAnswers());
     }
 
     /** Returns whether earlier answers still wait to be sent on the connection. */

@@ -114,7 +114,8 @@ final class StoreQueue {
                 return;
             }
             if (call.remainingNs() != Long.MAX_VALUE) {
-                request.expiry = timer.schedule(() -> refuse(request, true), Admission.longestWaitNs(call.remainingNs()));
+                request.expiry =
+                        timer.schedule(() -> refuse(request, true), Admission.longestWaitNs(call.remainingNs()));
             }
         }
         call.whenEnded(() -> refuse(request, false));
@@ -228,7 +229,8 @@ final class StoreQueue {
     private @Nullable Request admitCall() {
         while (!calls.isEmpty() && sentCalls < admission.window() && sentBytes < MAX_SENT_BYTES) {
             final long nowNs = clock.nanoTime();
-            final Request next = calls.poll(first -> mayBeAnswered(first) && decide(first, nowNs) != Admission.Decision.WAIT);
+            final Request next =
+                    calls.poll(first -> mayBeAnswered(first) && decide(first, nowNs) != Admission.Decision.WAIT);
             if (next == null) {
                 pollLater();
                 return null;
@@ -250,12 +252,17 @@ final class StoreQueue {
 
     private Admission.Decision decide(final Request request, final long nowNs) {
         final long waitedNs = nowNs - request.queuedNs;
-        return admission.decide(waitedNs, request.timeoutNs == Long.MAX_VALUE ? Long.MAX_VALUE : request.timeoutNs - waitedNs, nowNs, sentCalls);
+        return admission.decide(
+                waitedNs,
+                request.timeoutNs == Long.MAX_VALUE ? Long.MAX_VALUE : request.timeoutNs - waitedNs,
+                nowNs,
+                sentCalls);
     }
 
     private boolean mayBeAnswered(final Request request) {
         return request.answerBytes == 0
-                || (!repeating.contains(request.call().connection()) && request.call().hasRoomFor(request.answerBytes));
+                || (!repeating.contains(request.call().connection())
+                        && request.call().hasRoomFor(request.answerBytes));
     }
 
     private void pollLater() {

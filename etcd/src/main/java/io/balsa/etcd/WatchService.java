@@ -50,13 +50,7 @@ final class WatchService {
 
     private WatchStream open(final ApiCall<WatchResponse> call) {
         final WatchStream stream = new WatchStream(
-                call,
-                access.of(call),
-                source,
-                store::revision,
-                headers,
-                settings.maxRequestBytes(),
-                streams::remove);
+                call, access.of(call), source, store::revision, headers, settings.maxRequestBytes(), streams::remove);
         streams.add(stream);
         stream.startAfter(rebuilt.await());
         return stream;

@@ -22,8 +22,10 @@ class AdmissionTest {
     /** The way of an answer to its client. */
     private static final long WAY_NS = 2 * MS;
 
-    private final PriorityQueue<Event> events = new PriorityQueue<>(Comparator.comparingLong(Event::atNs).thenComparingLong(Event::number));
-    private final StoreQueue queue = new StoreQueue(() -> this.nowNs, this::schedule, EtcdError.TOO_MANY_REQUESTS::exception);
+    private final PriorityQueue<Event> events =
+            new PriorityQueue<>(Comparator.comparingLong(Event::atNs).thenComparingLong(Event::number));
+    private final StoreQueue queue =
+            new StoreQueue(() -> this.nowNs, this::schedule, EtcdError.TOO_MANY_REQUESTS::exception);
     private final List<Call> calls = new ArrayList<>();
     private final Random random = new Random(1);
     private long nowNs;
@@ -119,9 +121,14 @@ class AdmissionTest {
         final long stopNs = nowNs;
         pass(60 * SECOND);
 
-        final long answers = calls.stream().filter(call -> call.isAnswered() && call.endNs >= settledNs && call.endNs < stopNs).count();
+        final long answers = calls.stream()
+                .filter(call -> call.isAnswered() && call.endNs >= settledNs && call.endNs < stopNs)
+                .count();
         assertThat(answers).isGreaterThan(9 * SECOND / costNs);
-        assertThat(calls.stream().filter(call -> call.startNs >= settledNs && call.isSent && !call.isAnswered()).count()).isLessThan(answers / 50);
+        assertThat(calls.stream()
+                        .filter(call -> call.startNs >= settledNs && call.isSent && !call.isAnswered())
+                        .count())
+                .isLessThan(answers / 50);
         assertThat(calls.stream().filter(call -> !call.isSent)).isNotEmpty().allMatch(Call::endsInTime);
     }
 
@@ -133,7 +140,10 @@ class AdmissionTest {
         }
         pass(SECOND);
 
-        assertThat(calls.stream().filter(call -> call.startNs > SECOND && !call.endsInTime()).count()).isZero();
+        assertThat(calls.stream()
+                        .filter(call -> call.startNs > SECOND && !call.endsInTime())
+                        .count())
+                .isZero();
     }
 
     @Test
@@ -159,7 +169,9 @@ class AdmissionTest {
 
         while (calls.getLast().endNs < 0) {
             pass(10 * syncNs);
-            mostInStore = Math.max(mostInStore, calls.stream().filter(call -> call.isSent && call.endNs < 0).count());
+            mostInStore = Math.max(
+                    mostInStore,
+                    calls.stream().filter(call -> call.isSent && call.endNs < 0).count());
         }
 
         assertThat(calls).allMatch(Call::isAnswered).isSortedAccordingTo(Comparator.comparingLong(call -> call.endNs));

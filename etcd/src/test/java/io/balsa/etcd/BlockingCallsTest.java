@@ -25,7 +25,6 @@ final class BlockingCallsTest {
                 results.add(calls.submit(task));
             }
 
-
             results.remove(BlockingCalls.THREADS).cancel(false);
             results.add(calls.submit(task));
             gate.complete(7);

@@ -88,7 +88,8 @@ final class BurstTest {
         "grant, 20000, 2, 1",
         "lock, 20000, 1, 1"
     })
-    void shouldAnswerEveryCallOfABurst(final String kind, final int count, final int connections, final int valueBytes) throws Exception {
+    void shouldAnswerEveryCallOfABurst(final String kind, final int count, final int connections, final int valueBytes)
+            throws Exception {
         final PutRequest put = put(KEY, valueBytes);
         for (int i = 0; i < connections; i++) {
             KVGrpc.newBlockingStub(connect()).withWaitForReady().put(put);
@@ -97,20 +98,33 @@ final class BurstTest {
         final RangeRequest.Builder range = RangeRequest.newBuilder().setKey(KEY);
         if (kind.equals("scan")) {
             // Each answer needs two responses of the store.
-            IntStream.range(0, 100).forEach(i -> KVGrpc.newBlockingStub(channels.getFirst()).put(put(key(i), valueBytes)));
+            IntStream.range(0, 100)
+                    .forEach(i -> KVGrpc.newBlockingStub(channels.getFirst()).put(put(key(i), valueBytes)));
             range.setRangeEnd(ByteString.copyFromUtf8("l"));
         }
 
         final List<Future<?>> calls = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             final ManagedChannel channel = channels.get(i % connections);
-            calls.add(switch (kind) {
-                case "put" -> KVGrpc.newFutureStub(channel).put(put);
-                case "range", "scan" -> Futures.transform(
-                        KVGrpc.newFutureStub(channel).range(range.build()), RangeResponse::getCount, Runnable::run);
-                case "grant" -> LeaseGrpc.newFutureStub(channel).leaseGrant(LeaseGrantRequest.newBuilder().setTTL(600).build());
-                default -> LockGrpc.newFutureStub(channel).lock(LockRequest.newBuilder().setName(key(i)).build());
-            });
+            calls.add(
+                    switch (kind) {
+                        case "put" -> KVGrpc.newFutureStub(channel).put(put);
+                        case "range", "scan" ->
+                            Futures.transform(
+                                    KVGrpc.newFutureStub(channel).range(range.build()),
+                                    RangeResponse::getCount,
+                                    Runnable::run);
+                        case "grant" ->
+                            LeaseGrpc.newFutureStub(channel)
+                                    .leaseGrant(LeaseGrantRequest.newBuilder()
+                                            .setTTL(600)
+                                            .build());
+                        default ->
+                            LockGrpc.newFutureStub(channel)
+                                    .lock(LockRequest.newBuilder()
+                                            .setName(key(i))
+                                            .build());
+                    });
         }
 
         for (final Future<?> call : calls) {
@@ -120,9 +134,11 @@ final class BurstTest {
 
     @ParameterizedTest
     @CsvSource({"1, 3000, 4", "1000, 5, 4", "100, 1, 1000000"})
-    void shouldAnswerEveryRequestOfABurstAsJson(final int connections, final int each, final int valueLength) throws Exception {
+    void shouldAnswerEveryRequestOfABurstAsJson(final int connections, final int each, final int valueLength)
+            throws Exception {
         final String body = "{\"key\":\"YQ==\",\"value\":\"" + "A".repeat(valueLength) + "\"}";
-        final byte[] request = ("POST /v3/kv/put HTTP/1.1\r\nContent-Length: " + body.length() + "\r\n\r\n" + body).getBytes(UTF_8);
+        final byte[] request =
+                ("POST /v3/kv/put HTTP/1.1\r\nContent-Length: " + body.length() + "\r\n\r\n" + body).getBytes(UTF_8);
         final List<Future<Long>> answers = new ArrayList<>();
 
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
@@ -135,8 +151,12 @@ final class BurstTest {
                     return each;
                 });
                 answers.add(threads.submit(() -> {
-                    try (socket; Scanner text = new Scanner(socket.getInputStream(), UTF_8)) {
-                        return text.findAll("HTTP/1.1 \\d{3}").limit(each).filter(status -> status.group().endsWith("200")).count();
+                    try (socket;
+                            Scanner text = new Scanner(socket.getInputStream(), UTF_8)) {
+                        return text.findAll("HTTP/1.1 \\d{3}")
+                                .limit(each)
+                                .filter(status -> status.group().endsWith("200"))
+                                .count();
                     }
                 }));
             }
@@ -159,12 +179,15 @@ final class BurstTest {
 
         for (int i = 0; i < count; i++) {
             room.acquire();
-            watch(channel, answer -> onResult.accept(answer.getCancelReason()), onResult).onNext(create(key(i), 0));
+            watch(channel, answer -> onResult.accept(answer.getCancelReason()), onResult)
+                    .onNext(create(key(i), 0));
         }
         room.acquire(1000);
 
         assertThat(results).containsExactlyInAnyOrder("", "too many requests");
-        final List<? extends Future<?>> puts = IntStream.range(0, 2000).mapToObj(_ -> KVGrpc.newFutureStub(channel).put(put(KEY, 1))).toList();
+        final List<? extends Future<?>> puts = IntStream.range(0, 2000)
+                .mapToObj(_ -> KVGrpc.newFutureStub(channel).put(put(KEY, 1)))
+                .toList();
         for (final Future<?> put : puts) {
             assertThat(put.get()).isNotNull();
         }
@@ -182,8 +205,11 @@ final class BurstTest {
             putHundred(channel, number -> key(first + number));
         }
         final BlockingQueue<Object> keys = new LinkedBlockingQueue<>();
-        final StreamObserver<WatchRequest> requests =
-                watch(channel, answer -> answer.getEventsList().forEach(event -> keys.add(event.getKv().getKey())), keys::add);
+        final StreamObserver<WatchRequest> requests = watch(
+                channel,
+                answer -> answer.getEventsList()
+                        .forEach(event -> keys.add(event.getKv().getKey())),
+                keys::add);
 
         IntStream.range(0, count).forEach(i -> requests.onNext(create(key(i), 2 + i % 300)));
 
@@ -191,7 +217,8 @@ final class BurstTest {
         for (int i = 0; i < count; i++) {
             received.add(keys.take());
         }
-        assertThat(received).isEqualTo(IntStream.range(0, count).mapToObj(BurstTest::key).collect(Collectors.toSet()));
+        assertThat(received)
+                .isEqualTo(IntStream.range(0, count).mapToObj(BurstTest::key).collect(Collectors.toSet()));
     }
 
     @Test
@@ -206,11 +233,19 @@ final class BurstTest {
         final BlockingQueue<WatchResponse> answers = new LinkedBlockingQueue<>();
         watch(channel, answers::add, _ -> {})
                 .onNext(WatchRequest.newBuilder()
-                        .setCreateRequest(WatchCreateRequest.newBuilder().setKey(KEY).setRangeEnd(end).setPrevKv(true).mergeFrom(FRAGMENT))
+                        .setCreateRequest(WatchCreateRequest.newBuilder()
+                                .setKey(KEY)
+                                .setRangeEnd(end)
+                                .setPrevKv(true)
+                                .mergeFrom(FRAGMENT))
                         .build());
         answers.take();
 
-        KVGrpc.newBlockingStub(channel).deleteRange(DeleteRangeRequest.newBuilder().setKey(KEY).setRangeEnd(end).build());
+        KVGrpc.newBlockingStub(channel)
+                .deleteRange(DeleteRangeRequest.newBuilder()
+                        .setKey(KEY)
+                        .setRangeEnd(end)
+                        .build());
 
         for (int events = 0; events < count; ) {
             final WatchResponse fragment = answers.take();
@@ -221,13 +256,17 @@ final class BurstTest {
     }
 
     private ManagedChannel connect() {
-        channels.add(NettyChannelBuilder.forAddress("127.0.0.1", node.port()).usePlaintext().directExecutor().build());
+        channels.add(NettyChannelBuilder.forAddress("127.0.0.1", node.port())
+                .usePlaintext()
+                .directExecutor()
+                .build());
         return channels.getLast();
     }
 
     private static void putHundred(final ManagedChannel channel, final IntFunction<ByteString> keys) {
         final TxnRequest.Builder transaction = TxnRequest.newBuilder();
-        IntStream.range(0, 100).forEach(i -> transaction.addSuccess(RequestOp.newBuilder().setRequestPut(put(keys.apply(i), 1))));
+        IntStream.range(0, 100)
+                .forEach(i -> transaction.addSuccess(RequestOp.newBuilder().setRequestPut(put(keys.apply(i), 1))));
         KVGrpc.newBlockingStub(channel).withWaitForReady().txn(transaction.build());
     }
 
@@ -252,11 +291,16 @@ final class BurstTest {
     }
 
     private static WatchRequest create(final ByteString key, final long startRevision) {
-        return WatchRequest.newBuilder().setCreateRequest(WatchCreateRequest.newBuilder().setKey(key).setStartRevision(startRevision)).build();
+        return WatchRequest.newBuilder()
+                .setCreateRequest(WatchCreateRequest.newBuilder().setKey(key).setStartRevision(startRevision))
+                .build();
     }
 
     private static PutRequest put(final ByteString key, final int valueBytes) {
-        return PutRequest.newBuilder().setKey(key).setValue(ByteString.copyFrom(new byte[valueBytes])).build();
+        return PutRequest.newBuilder()
+                .setKey(key)
+                .setValue(ByteString.copyFrom(new byte[valueBytes]))
+                .build();
     }
 
     private static ByteString key(final int number) {

@@ -64,7 +64,8 @@ public record KvChanges(long revision, long nextRevision, long skipped, List<KvC
      * @param ranges ascending ranges that do not overlap; more than one need {@link KvRequestLayout#SEVERAL_RANGES_SINCE}
      * @param flags flags of {@link KvItemLayout}
      */
-    public static byte[] query(final List<KvRange> ranges, final long fromRevision, final long skipped, final int flags) {
+    public static byte[] query(
+            final List<KvRange> ranges, final long fromRevision, final long skipped, final int flags) {
         int length = 0;
         for (final KvRange range : ranges) {
             length += RANGE_OVERHEAD_BYTES + range.from().length + range.to().length;

@@ -67,7 +67,8 @@ public final class KvRequest {
                 checkItems(length, version, keyLength == 0 && argument == 0);
             case KvRequestLayout.READ ->
                 checkItems(
-                        length, version,
+                        length,
+                        version,
                         (keyLength == 0 || version >= KvRequestLayout.BOUNDED_READS_SINCE)
                                 && (argument == 0 || (argument > 0 && version >= KvRequestLayout.INNER_READS_SINCE)));
             case KvRequestLayout.COMPACT, KvRequestLayout.RAISE_ALARM, KvRequestLayout.DISARM_ALARM ->
@@ -128,7 +129,12 @@ public final class KvRequest {
         final boolean isValid = switch (operation) {
             case KvRequestLayout.TRANSACTION -> KvBlockCheck.isTransaction(buffer, keyOffset, valueLength);
             case KvRequestLayout.READ -> KvBlockCheck.isRead(buffer, valueOffset(), valueLength);
-            default -> KvBlockCheck.isChanges(buffer, keyOffset, valueLength, version >= KvRequestLayout.SEVERAL_RANGES_SINCE ? KvChanges.MAX_RANGES : 1);
+            default ->
+                KvBlockCheck.isChanges(
+                        buffer,
+                        keyOffset,
+                        valueLength,
+                        version >= KvRequestLayout.SEVERAL_RANGES_SINCE ? KvChanges.MAX_RANGES : 1);
         };
         return isValid ? KvStatus.OK : KvStatus.MALFORMED;
     }

@@ -453,8 +453,7 @@ public final class GrpcStream {
         final boolean isHeldUp = queuedBytes > 0 && !connection.scheduler.canSend(this);
         final boolean isScarce = longAnswer == null ? room.isScarce() : memory().isScarceForSpools();
         final boolean holdsRequests = heldBytes > 0 ? isHeldUp : requests.isWithinMessage() && !requests.awaitsTurn();
-        final boolean isInTheWay =
-                (isHeldUp && isScarce) || (holdsRequests && memory().isScarceForRequests());
+        final boolean isInTheWay = (isHeldUp && isScarce) || (holdsRequests && memory().isScarceForRequests());
         stillSweeps = isInTheWay ? stillSweeps + 1 : 0;
         if (isLongWaitExpected) {
             requests.age(MessageMemory.MOST_STILL_SWEEPS);
@@ -602,7 +601,8 @@ public final class GrpcStream {
         if (counted == null || counted == OpenCalls.Kind.ENDLESS) {
             return;
         }
-        final int promised = counted == OpenCalls.Kind.WITHOUT_DEADLINE && !isClientDone ? GrpcConnection.FIRST_WINDOW_BYTES : 0;
+        final int promised =
+                counted == OpenCalls.Kind.WITHOUT_DEADLINE && !isClientDone ? GrpcConnection.FIRST_WINDOW_BYTES : 0;
         final int bytes = ownBytes + Math.clamp(receivedBytes, promised, Http2CodecUtil.DEFAULT_WINDOW_SIZE);
         if (bytes > openBytes && !connection.calls.hasRoomFor(counted)) {
             throw MessageMemory.refusal();

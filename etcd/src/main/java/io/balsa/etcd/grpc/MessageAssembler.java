@@ -1,7 +1,6 @@
 package io.balsa.etcd.grpc;
 
 import io.balsa.etcd.call.Status;
-import io.balsa.etcd.call.StatusException;
 import io.balsa.etcd.memory.MessageMemory;
 import io.balsa.etcd.memory.RequestTurns;
 import io.netty.buffer.ByteBuf;

@@ -33,7 +33,11 @@ final class OpenCalls {
     }
 
     /** @param timer runs a task after a number of nanoseconds */
-    OpenCalls(final MessageRoom room, final IntSupplier connections, final IntConsumer announce, final BiConsumer<Runnable, Long> timer) {
+    OpenCalls(
+            final MessageRoom room,
+            final IntSupplier connections,
+            final IntConsumer announce,
+            final BiConsumer<Runnable, Long> timer) {
         this.room = room;
         this.connections = connections;
         this.announce = announce;

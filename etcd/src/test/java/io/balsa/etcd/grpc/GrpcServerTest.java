@@ -174,7 +174,9 @@ final class GrpcServerTest implements GrpcStream.Listener {
         sweepSixTimes();
 
         assertThat(streams).noneMatch(GrpcStream::isCancelled);
-        assertThat(payloads(Http2FrameTypes.WINDOW_UPDATE)).as("the node still has the put in memory").hasSize(3);
+        assertThat(payloads(Http2FrameTypes.WINDOW_UPDATE))
+                .as("the node still has the put in memory")
+                .hasSize(3);
         put.end(null, Status.OK);
         channel.runPendingTasks();
         assertThat(payloads(Http2FrameTypes.WINDOW_UPDATE)).hasSize(4);
