@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CommandShares {
     /** The budget if commits take no time. */
-    static final long QUEUE_NS = 100_000_000;
+    static final long QUEUE_NS = 120_000_000;
     /** The budget grows by this many rounds, so that a single session keeps the state machine busy behind a slow disk. */
     static final double ROUNDS = 1.5;
     /** A pause between two batches counts like a commit, up to this length. A longer one may grow with the batch. */
@@ -78,7 +78,7 @@ public final class CommandShares {
         if (own.count() == 0) {
             return null;
         }
-        final double shareNs = Math.max(budgetNs / busyCount, FREE_SHARES * (budgetNs - workNs));
+        final double shareNs = Math.max(budgetNs / busyCount * Math.min(1, budgetNs / workNs), FREE_SHARES * (budgetNs - workNs));
         // A correction of the work is divided in proportion to the sessions' own costs.
         if ((own.count() + 0.5) * own.costNs() * workNs > shareNs * sessionsNs) {
             return WaitReason.SHARE;

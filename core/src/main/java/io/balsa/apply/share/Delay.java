@@ -39,9 +39,12 @@ public final class Delay {
         return Math.max(lastNs, openNs(nowNs));
     }
 
-    /** Returns the shorter time of the last two entries, which a single stall does not change. */
+    /**
+     * Returns the longer time of the last two entries, but at most twice the shorter. An entry waits for its own sync and at most one
+     * other, so more than that is a stall.
+     */
     long usualNs() {
-        return Math.min(lastNs, earlierNs);
+        return Math.min(Math.max(lastNs, earlierNs), 2 * Math.min(lastNs, earlierNs));
     }
 
     /** Returns for how long the current entry has been on its way, or 0. */

@@ -6,14 +6,12 @@ import org.agrona.collections.Long2LongCounterMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the queue of slow queries short. When they have kept others waiting for {@link Decision#PATIENCE_NS}, each connection gets a last slice of time.
- * Its further queries are deferred, until the queue is empty.
+ * Keeps the queue of slow queries short. When they have kept others waiting for {@link Decision#PATIENCE_NS}, the connections share as much time
+ * again, and get at least one query each. Their further queries are deferred, until the queue is empty.
  *
  * <p>Threading: the owner of the state.
  */
 public final class QueryShares {
-    private static final long SLICE_NS = 2_000_000;
-
     private final WaitTimes waits;
     /** Null until a query is timed, which most groups of a host never need. */
     private @Nullable Long2LongCounterMap spentNs;
@@ -56,7 +54,7 @@ public final class QueryShares {
     }
 
     public boolean isUsedUp(final long connectionId) {
-        return spentNs != null && spentNs.get(connectionId) >= SLICE_NS;
+        return spentNs != null && spentNs.get(connectionId) * spentNs.size() >= Decision.PATIENCE_NS;
     }
 
     public void onAnswered(final long connectionId, final long queryNs) {

@@ -24,9 +24,9 @@ public final class RequestWindow {
     /** Each answer widens the window by this many requests, as fast as a leader lets a burst grow. */
     private static final int GROWTH = 3;
     /** In slow growth, the window takes a step of one request for this many answers. */
-    private static final int STEP_ANSWERS = 4;
-    /** Slow growth lasts for two steps, and at least this long. A node that is still overloaded says so within that time. */
-    private static final long SLOW_GROWTH_NS = 250_000_000;
+    private static final int STEP_ANSWERS = 6;
+    /** Slow growth lasts until the window has doubled, and at least this long. A node that is still overloaded says so within that time. */
+    private static final long SLOW_GROWTH_NS = 500_000_000;
 
     private final int mostSize;
     private int size;
@@ -63,16 +63,16 @@ public final class RequestWindow {
         meanBytes += (lengthBytes - meanBytes) / MEAN_ANSWERS;
         if (isCutting) {
             isCutting = false;
-            // A limit that has doubled since the last cut is still rising.
-            isSlow = size < 2 * takenSize;
+            // A limit that has more than doubled since the last cut is still rising.
+            isSlow = size <= 2 * takenSize;
             takenSize = Math.max(size, (takenSize + size) / 2);
         }
         if (!isSlow || size < takenSize) {
-            size = Math.min(mostSize, size + GROWTH);
+            size = Math.min(isSlow ? takenSize : mostSize, size + GROWTH);
         } else if (++answersSinceCut % STEP_ANSWERS == 0) {
             size = Math.min(mostSize, size + 1);
         } else {
-            isSlow = !hasTakenTwoSteps() || nowNs - cutNs < SLOW_GROWTH_NS;
+            isSlow = !hasOutgrownCut() || nowNs - cutNs < SLOW_GROWTH_NS;
         }
         if ((long) size * meanBytes > ANSWER_BYTES) {
             size = Math.max(1, ANSWER_BYTES / meanBytes);
@@ -101,13 +101,12 @@ public final class RequestWindow {
         return isCutByNode && count > size;
     }
 
-    /** Widens the window without an answer. This counts as a step of slow growth. */
+    /** Widens the window without an answer. */
     public void widen() {
-        size = Math.min(mostSize, (hasTakenTwoSteps() ? 1 + GROWTH : 2) * size);
-        answersSinceCut += STEP_ANSWERS;
+        size = Math.min(mostSize, (hasOutgrownCut() ? 1 + GROWTH : 2) * size);
     }
 
-    private boolean hasTakenTwoSteps() {
-        return answersSinceCut >= 2 * STEP_ANSWERS;
+    private boolean hasOutgrownCut() {
+        return size > 2 * (takenSize + 1);
     }
 }

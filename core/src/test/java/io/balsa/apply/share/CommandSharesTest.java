@@ -37,7 +37,7 @@ class CommandSharesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"0, 10", "200, 40"})
+    @CsvSource({"0, 12", "200, 42"})
     void shouldFillTheBudget(final int commitMs, final int count) {
         warmUp(1, 10 * MILLI_NS, commitMs);
 
@@ -51,7 +51,7 @@ class CommandSharesTest {
 
         round(1, 10 * MILLI_NS, 1500);
 
-        assertThat(fill(1)).isEqualTo(10);
+        assertThat(fill(1)).isEqualTo(12);
     }
 
     @Test
@@ -60,7 +60,7 @@ class CommandSharesTest {
         warmUp(1, MILLI_NS, 0);
         LongStream.rangeClosed(2, 50).forEach(this::append);
 
-        assertThat(fill(1)).isBetween(85L, 90L);
+        assertThat(fill(1)).isBetween(102L, 108L);
     }
 
     @Test
@@ -102,7 +102,7 @@ class CommandSharesTest {
 
         fill(1);
 
-        assertThat(shares.neededNs(1, nowNs)).isEqualTo(135 * MILLI_NS);
+        assertThat(shares.neededNs(1, nowNs)).isEqualTo(160 * MILLI_NS);
         assertThat(shares.neededNs(1, nowNs + 2000 * MILLI_NS)).as("in a stall").isGreaterThan(2000 * MILLI_NS);
     }
 

@@ -29,7 +29,7 @@ class PressureRulesTest {
             for (int i = 0; i < jobCount; i++) {
                 model.add(random.nextBoolean() ? 0 : Long.MAX_VALUE, between(10, 100) * MILLI_NS, 1000, NO_TIMEOUT);
             }
-            final long boundNs = 2 * budgetNs() + (32 + 2 * jobCount) * costNs;
+            final long boundNs = 2 * budgetNs() + (32 + 4 * jobCount) * costNs;
             model.check = (leader, client) -> {
                 if (client.loggedCount > 8 + 4 * client.appliedCount || leader.loggedNs > boundNs) {
                     throw new AssertionError("the log holds too much: commands=" + client.loggedCount + ", applied="
@@ -132,7 +132,7 @@ class PressureRulesTest {
     }
 
     private long budgetNs() {
-        return 100 * MILLI_NS + 3 * roundNs(0) / 2;
+        return 120 * MILLI_NS + 3 * roundNs(0) / 2;
     }
 
     /** Each doubling is equally likely. */

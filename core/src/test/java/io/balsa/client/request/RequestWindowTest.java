@@ -32,9 +32,9 @@ class RequestWindowTest {
         assertThat(rounds(1, 8)).isEqualTo(1280);
 
         window.onOverloaded(640, nowNs);
-        assertThat(rounds(1, 8)).isEqualTo(400);
-        nowNs += 250_000_000;
-        assertThat(rounds(2, 8))
+        assertThat(rounds(1, 8)).isEqualTo(373);
+        nowNs += 500_000_000;
+        assertThat(rounds(6, 8))
                 .as("quickly, when the node has not complained again")
                 .isEqualTo(MOST);
     }
@@ -68,7 +68,7 @@ class RequestWindowTest {
             }
         }
 
-        assertThat(deferredCount).isBetween(1, 260);
+        assertThat(deferredCount).isBetween(1, 170);
     }
 
     /** Sends a whole window and takes its answers, several times. Returns the size of the window. */

@@ -169,6 +169,33 @@ class FairShareTest {
         }
     }
 
+    /** In the last case, one query of each client already overloads the node, so even single queries go back. */
+    @ParameterizedTest
+    @CsvSource({
+        "INLINE, false, 1, 20, 0.2", "NODE, false, 1, 1, 0.2", "HOST, false, 4, 20, 0.2", "NODE, false, 16, 20, 0.25",
+        "NODE, false, 2, 100, 0.25", "INLINE, true, 1, 20, 0.2", "NODE, true, 1, 1, 0.4", "HOST, true, 4, 20, 0.4",
+        "NODE, true, 2, 100, 0.4", "NODE, true, 16, 20, 0.8"
+    })
+    void shouldSendADeferredRequestAboutOnce(
+            final Front front, final boolean areQueries, final int count, final int workMs, final double mostPerAnswer) {
+        start(front, count).forEach(job -> (areQueries ? job.queries : job.commands).send(GREEDY, number -> workMs * MILLI_NS));
+        cluster.run(4);
+        final double before = deferrals();
+
+        cluster.run(10);
+
+        assertThat(cluster.workedSeconds()).isGreaterThan(8.5);
+        assertThat((deferrals() - before) * workMs / 1000 / cluster.workedSeconds()).isLessThan(mostPerAnswer);
+    }
+
+    private double deferrals() {
+        return cluster.leader().metrics().stream()
+                .filter(metric -> metric.name().equals("balsa_client_waits_total"))
+                .map(metric -> ((Metric.Counter) metric).value().getAsDouble())
+                .findAny()
+                .orElseThrow();
+    }
+
     @Test
     void shouldNotStarveAGreedyClientBesideCallersThatWaitForEachAnswer() {
         final List<LoadedCaller> callers = start(Front.NODE, 40);
