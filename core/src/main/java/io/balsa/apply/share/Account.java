@@ -61,8 +61,11 @@ final class Account {
     }
 
     void onAppended(final long nowNs) {
-        credit = credit(nowNs);
-        count++;
+        if (count++ == 0) {
+            credit *= freshness(nowNs);
+            // After a rest, the old cost is only a first guess.
+            recentCount *= freshness(nowNs);
+        }
     }
 
     void onApplied(final int appliedCount, final double spentNs, final long nowNs) {

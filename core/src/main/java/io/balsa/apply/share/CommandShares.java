@@ -78,7 +78,7 @@ public final class CommandShares {
         if (own.count() == 0) {
             return null;
         }
-        final double shareNs = Math.max(budgetNs / busyCount * Math.min(1, budgetNs / workNs), FREE_SHARES * (budgetNs - workNs));
+        final double shareNs = Math.max(budgetNs / busyCount, FREE_SHARES * (budgetNs - workNs));
         // A correction of the work is divided in proportion to the sessions' own costs.
         if ((own.count() + 0.5) * own.costNs() * workNs > shareNs * sessionsNs) {
             return WaitReason.SHARE;
@@ -93,7 +93,7 @@ public final class CommandShares {
      */
     public long neededNs(final long sessionId, final long nowNs) {
         final Account own = sessions.getOrDefault(sessionId, UNKNOWN);
-        final double commitNs = Math.max(commit.usualNs() * group.freshness(nowNs), commit.openNs(nowNs));
+        final double commitNs = Math.max(commit.usualNs() * group.freshness(nowNs), (double) commit.openNs(nowNs));
         final double workNs = workNs();
         final double meanNs = group.freshCostNs(nowNs);
         // An old cost of the session still counts as far as the group confirms it.
@@ -137,9 +137,9 @@ public final class CommandShares {
         final Account own = accountOf(sessionId);
         predicted.onApplied(count, count * own.costNs(), nowNs);
         sum(own, -1);
-        own.onApplied(count, spentNs, nowNs);
+        own.onApplied(count, (double) spentNs, nowNs);
         sum(own, 1);
-        group.onApplied(count, spentNs, nowNs);
+        group.onApplied(count, (double) spentNs, nowNs);
         // Rounding errors must not add up.
         sessionsNs = busyCount == 0 ? 0 : sessionsNs;
     }
@@ -147,7 +147,7 @@ public final class CommandShares {
     /** Called with the time after a batch in which no command could be applied: the state was written, or queries or other groups ran. */
     void onPause(final long lengthNs) {
         pauseNs = lengthNs;
-        group.charge(lengthNs);
+        group.charge((double) lengthNs);
     }
 
     private void sum(final Account own, final int sign) {

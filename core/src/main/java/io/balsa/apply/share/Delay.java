@@ -7,7 +7,7 @@ public final class Delay {
     private long index = NONE;
     private long startNs;
     private long lastNs;
-    private long earlierNs;
+    private long usualNs;
 
     /** Follows an entry, unless an earlier one is still on its way. */
     public void follow(final long newIndex, final long nowNs) {
@@ -25,8 +25,9 @@ public final class Delay {
     /** Called when the followed entry has reached the stage. */
     public void end(final long nowNs) {
         index = NONE;
-        earlierNs = lastNs;
-        lastNs = Math.max(0, nowNs - startNs);
+        final long lengthNs = Math.max(0, nowNs - startNs);
+        usualNs = Math.min(Math.max(lengthNs, usualNs), 2 * Math.min(lengthNs, lastNs));
+        lastNs = lengthNs;
     }
 
     /** Forgets all entries. */
@@ -40,11 +41,11 @@ public final class Delay {
     }
 
     /**
-     * Returns the longer time of the last two entries, but at most twice the shorter. An entry waits for its own sync and at most one
+     * Returns the longest time so far, but at most twice that of each of the last two entries. An entry waits for its own sync and at most one
      * other, so more than that is a stall.
      */
     long usualNs() {
-        return Math.min(Math.max(lastNs, earlierNs), 2 * Math.min(lastNs, earlierNs));
+        return usualNs;
     }
 
     /** Returns for how long the current entry has been on its way, or 0. */

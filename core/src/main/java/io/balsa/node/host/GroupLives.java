@@ -265,6 +265,7 @@ public final class GroupLives implements IdClaims.Local {
     }
 
     /** See {@code RaftHost.end}. The calls to the other hosts come after the turn, because these may be ending the group, too. */
+    @SuppressWarnings("FutureReturnValueIgnored")
     public CompletableFuture<Void> end(final int groupId) {
         final GroupLoop loop = groups.loopOf(groupId);
         return groups.inTurn(
@@ -278,6 +279,8 @@ public final class GroupLives implements IdClaims.Local {
                 .thenCompose(told -> told);
     }
 
+    /** The outer future ends the turn, and the inner one the calls. */
+    @SuppressWarnings("FutureReturnValueIgnored")
     private CompletableFuture<CompletableFuture<Void>> endEverywhere(final int groupId, final long origin) {
         final int[] hostIds = otherHolders(groupId);
         return holdings.end(groupId, () -> groups.bury(groupId, origin))
