@@ -249,7 +249,7 @@ class KvResumedWatchesTest {
         final KvWatch newest = arrive.apply(REVISIONS);
 
         for (int i = 0; i < KvCatchUp.TURNS; i++) {
-            arrive.apply(2);
+            final var unusedWatch = arrive.apply(2);
             pass.doWork(Long.MAX_VALUE);
         }
 

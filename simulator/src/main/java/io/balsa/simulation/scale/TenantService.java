@@ -132,5 +132,5 @@ final class TenantService {
     }
 
     /** The judges look at the effects of a call, not at its result. */
-    private static void ignore(final CompletableFuture<?> call) {}
+    private static void ignore(final CompletableFuture<?> unusedCall) {}
 }
