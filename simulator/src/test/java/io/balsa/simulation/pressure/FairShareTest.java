@@ -177,15 +177,21 @@ class FairShareTest {
         "NODE, true, 2, 100, 0.4", "NODE, true, 16, 20, 0.8"
     })
     void shouldSendADeferredRequestAboutOnce(
-            final Front front, final boolean areQueries, final int count, final int workMs, final double mostPerAnswer) {
-        start(front, count).forEach(job -> (areQueries ? job.queries : job.commands).send(GREEDY, number -> workMs * MILLI_NS));
+            final Front front,
+            final boolean areQueries,
+            final int count,
+            final int workMs,
+            final double mostPerAnswer) {
+        start(front, count)
+                .forEach(job -> (areQueries ? job.queries : job.commands).send(GREEDY, number -> workMs * MILLI_NS));
         cluster.run(4);
         final double before = deferrals();
 
         cluster.run(10);
 
         assertThat(cluster.workedSeconds()).isGreaterThan(8.5);
-        assertThat((deferrals() - before) * workMs / 1000 / cluster.workedSeconds()).isLessThan(mostPerAnswer);
+        assertThat((deferrals() - before) * workMs / 1000 / cluster.workedSeconds())
+                .isLessThan(mostPerAnswer);
     }
 
     private double deferrals() {
