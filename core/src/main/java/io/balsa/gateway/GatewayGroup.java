@@ -20,6 +20,10 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: the gateway's thread.
  */
 final class GatewayGroup {
+    private static final int CHANNELS_PER_TURN = 256;
+    /** Each channel then gets a notice every two seconds, which is well within a default timeout. */
+    private static final int MAX_TURNS = 8;
+
     private final List<GatewayChannel> channels = new ArrayList<>(0);
     private final IngressRing ingress;
     private final long lastEarlierChannelId;
@@ -28,6 +32,7 @@ final class GatewayGroup {
 
     private @Nullable Long2ObjectHashMap<GatewayChannel> channelBySession;
     private ServedGroup served;
+    private int noticeTurn;
     private int leaderId;
     private boolean isLeader;
     private long leadershipVersion;
@@ -107,10 +112,21 @@ final class GatewayGroup {
         return List.copyOf(channels);
     }
 
-    /** Calls an action for each channel, and allocates nothing. The action may end channels; another one may then be called twice. */
-    void forEachChannel(final Consumer<GatewayChannel> action) {
+    /**
+     * Calls an action for each channel whose turn it is to get the notice of a backlog. A write to thousands of sockets would make one
+     * cycle so long that a busy leader misses its heartbeats. A connection that is not being read gets each notice, because its pings get
+     * no answer.
+     *
+     * <p>Allocates nothing. The action may end channels; another one may then be called twice.
+     */
+    void forEachChannelInTurn(final Consumer<GatewayChannel> action) {
+        final int turnCount = Math.clamp(Math.ceilDiv(channels.size(), CHANNELS_PER_TURN), 1, MAX_TURNS);
+        noticeTurn = (noticeTurn + 1) % turnCount;
         for (int index = channels.size() - 1; index >= 0; index = Math.min(index, channels.size()) - 1) {
-            action.accept(channels.get(index));
+            final GatewayChannel channel = channels.get(index);
+            if (index % turnCount == noticeTurn || channel.connection().isReadPaused()) {
+                action.accept(channel);
+            }
         }
     }
 

@@ -73,7 +73,7 @@ final class ReplyRouter implements EgressHandler {
     public void onBacklog() {
         final GatewayGroup group = groups.get(groupId);
         if (group != null) {
-            group.forEachChannel(backlogNotice);
+            group.forEachChannelInTurn(backlogNotice);
         }
     }
 

@@ -86,6 +86,27 @@ class RudeClientTest {
         }
     }
 
+    @Slow
+    @Test
+    void shouldSpreadTheNoticesOfABacklogOverManyClients() {
+        node.close();
+        node = new FakeNode(
+                cluster,
+                1,
+                FakeNode.config(1, Map.of(1, "127.0.0.1:" + Ports.free()))
+                        .maxConnections(300)
+                        .build());
+        for (int i = 0; i < 300; i++) {
+            open();
+        }
+
+        node.egress().offerBacklog();
+        stepUntil(() -> clients.stream().filter(each -> each.frameCount() == 2).count() == 150);
+        node.egress().offerBacklog();
+
+        stepUntil(() -> clients.stream().allMatch(each -> each.frameCount() == 2));
+    }
+
     @Test
     void shouldKeepTheConnectionUntilTheClientHasReadTheReasonWhenAnAnswerFollows() {
         final RawClient client = open();
