@@ -114,6 +114,7 @@ public final class RaftHost implements ClientConfig.LocalNode, AutoCloseable {
 
     /**
      * Creates this host's replica of a new group. Each member gets the same call; {@link io.balsa.client.HostAdmin#create} makes all these calls.
+     * A member without the call gets its replica a moment later.
      * The call may be repeated at every start. It has no effect if the replica exists, or if a move or a restore has put the group on other
      * hosts. If this host has lost the replica with its disk, the call acts like {@link #join}.
      *

@@ -158,6 +158,33 @@ class GroupLifeTest extends CountingHosts {
     }
 
     @Test
+    void shouldFinishACreationThatHasReachedOnlyOneMember() {
+        start(3, settings -> settings);
+
+        hosts.create(IntStream.of(0), 1, 2, 3);
+        Spin.join(hosts.host(1).create(7, 1, 2, 3));
+
+        Spin.until(() -> IntStream.of(2, 3).allMatch(id -> hosts.host(id).groups().length == 2));
+        assertThat(addAnywhere(7)).isOne();
+    }
+
+    @Test
+    void shouldElectALeaderWithAMemberThatHasMissedTheCreation() {
+        start(3, settings -> settings);
+        hosts.create(IntStream.of(0), 1, 2, 3);
+        Spin.poll(() -> IntStream.of(1, 2).allMatch(id -> hosts.inventory(3).holds(id, 0)));
+        hosts.stop(3);
+        admin().create(7, 1, 1, 2, 3);
+        add(1, 7);
+        List.of(1, 2).forEach(hosts::stop);
+
+        List.of(1, 3).forEach(hosts::start);
+
+        Spin.until(() -> hosts.host(3).groups().length == 2);
+        assertThat(add(1, 7)).isEqualTo(2);
+    }
+
+    @Test
     void shouldCreateTheFirstGroupWhenClusterExistsWasSetAfterTheFirstStart() {
         start(2, settings -> settings);
         List.of(1, 2)

@@ -70,7 +70,7 @@ public final class GroupLives implements IdClaims.Local {
     /** A creation that waits for silent hosts gives up its turn, so that an operator can still restore or remove the group. */
     CompletableFuture<Void> create(final int groupId, final Membership members, final int waits, final int maxWaits) {
 
-        return groups.inTurn(groupId, () -> create(groupId, members, Evidence.NONE))
+        return groups.inTurn(groupId, () -> found(groupId, members, new Request.Create(members), Evidence.NONE))
                 .thenCompose(ruling -> {
                     if (ruling != Ruling.WAIT) {
                         return Groups.done();
@@ -89,14 +89,15 @@ public final class GroupLives implements IdClaims.Local {
                 });
     }
 
-    private CompletableFuture<Ruling> create(final int groupId, final Membership members, final Evidence evidence) {
-        final Ruling ruling = holdings.rulesOf(groupId).decide(new Request.Create(members), evidence);
+    private CompletableFuture<Ruling> found(
+            final int groupId, final Membership members, final Request request, final Evidence evidence) {
+        final Ruling ruling = holdings.rulesOf(groupId).decide(request, evidence);
         if (ruling == Ruling.WAIT && evidence.proof() == null) {
             requireMember(groupId, members);
             return inventory
                     .whenInformed()
                     .thenCompose(_ -> claims.claim(groupId, members))
-                    .thenComposeAsync(found -> create(groupId, members, found), groups.loopOf(groupId))
+                    .thenComposeAsync(heard -> found(groupId, members, request, heard), groups.loopOf(groupId))
                     .exceptionallyCompose(
                             error -> claims.withdraw(groupId).thenCompose(_ -> CompletableFuture.failedFuture(error)));
         }
@@ -179,7 +180,7 @@ public final class GroupLives implements IdClaims.Local {
 
     /** The leader repeats an invitation that has no effect. */
     void onInvitation(final int groupId, final Membership firstMembers, final long origin) {
-        if (!groups.isChanging(groupId) && groups.find(groupId) == null && groups.takesGroups()) {
+        if (takesInvitation(groupId)) {
             final CompletableFuture<Void> unused = groups.inTurn(
                     groupId,
                     () -> carryOut(
@@ -187,6 +188,30 @@ public final class GroupLives implements IdClaims.Local {
                             groupId,
                             firstMembers,
                             origin));
+        }
+    }
+
+    private boolean takesInvitation(final int groupId) {
+        return !groups.isChanging(groupId) && groups.find(groupId) == null && groups.takesGroups();
+    }
+
+    /** Asks a first member to found its replica. This is no {@code Invitation} message, which an earlier release answers with a join. */
+    void callFellow(final int hostId, final int groupId, final Membership firstMembers) {
+        if (firstMembers.contains(hostId) && !inventory.get().hasRow(hostId, groupId)) {
+            final HostCall call = new HostCall.Create(
+                    groupId, 1, IntStream.of(firstMembers.voters()).boxed().toList());
+            first.execute(() -> {
+                final CompletableFuture<byte[]> unused = calls.call(hostId, call);
+            });
+        }
+    }
+
+    /** Answers {@link #callFellow}. The caller repeats a call that has no effect. */
+    void follow(final int groupId, final Membership members) {
+        if (members.contains(nodeId) && takesInvitation(groupId)) {
+            final Request request = new Request.Follow(members, inventory.isComplete());
+            final CompletableFuture<Ruling> unused =
+                    groups.inTurn(groupId, () -> found(groupId, members, request, Evidence.NONE));
         }
     }
 

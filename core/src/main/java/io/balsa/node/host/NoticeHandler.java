@@ -21,6 +21,11 @@ record NoticeHandler(Groups groups, Children children) implements GroupNotices.H
     }
 
     @Override
+    public void callFellow(final int hostId, final Invitation invitation) {
+        groups.lives().callFellow(hostId, invitation.groupId(), invitation.firstMembers());
+    }
+
+    @Override
     public CompletableFuture<Invitation> withLineage(final Invitation invitation) {
         return invitation.lineage().isEmpty()
                 ? CompletableFuture.completedFuture(invitation)

@@ -25,6 +25,7 @@ public record LifeRules(int hostId, int groupId, Holding own, Inventory inventor
             case Request.Create(Membership members) -> create(members, evidence);
             case Request.Join(Membership firstMembers, long origin) -> join(firstMembers, origin);
             case Request.Invite(long origin) -> isInvited(origin) ? Ruling.JOIN : Ruling.NOTHING;
+            case Request.Follow(Membership _, boolean isWitness) -> follow(isWitness, evidence);
             case Request.CheckSplit(Membership members, Descent descent) -> checkSplit(members, descent, evidence);
             case Request.Split(Membership members, Descent descent, boolean hasState) ->
                 split(members, descent, hasState);
@@ -69,6 +70,19 @@ public record LifeRules(int hostId, int groupId, Holding own, Inventory inventor
                     case MEMBERS_SILENT, ORDER_MISSING -> Ruling.WAIT;
                 };
         };
+    }
+
+    /** No caller has asked for this replica, so it only completes a creation, and only with full proof. */
+    private Ruling follow(final boolean isWitness, final Evidence evidence) {
+        if (own.life() != GroupLife.UNKNOWN || !isWitness) {
+            return Ruling.NOTHING;
+        }
+        if (evidence.proof() == null) {
+            return Ruling.WAIT;
+        }
+        return evidence.sighting() == Sighting.FELLOW && evidence.proof() == Verdict.PROVEN
+                ? Ruling.FOUND
+                : Ruling.NOTHING;
     }
 
     /** Holders among the members may wait for this host's vote, or may have a restored group. Only they can tell. */

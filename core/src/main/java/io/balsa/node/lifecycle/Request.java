@@ -14,6 +14,13 @@ public sealed interface Request {
     /** The leader of a group without a parent misses this member. */
     record Invite(long origin) implements Request {}
 
+    /**
+     * A replica without a leader misses this first member, which the creation has not reached.
+     *
+     * @param isWitness false if the host may have had a replica on an earlier disk without knowing it
+     */
+    record Follow(Membership members, boolean isWitness) implements Request {}
+
     /** A parent asks whether it may split into the id. */
     record CheckSplit(Membership firstMembers, Descent descent) implements Request {}
 

@@ -91,8 +91,8 @@ final class ChildStart implements Part {
         if (descent != null) {
             return new Invitation(groupId, origin.get().number(), List.of(descent), firstMembers, raft.isLeader());
         }
-        return raft.isLeader() && !links.isLinked(peerId)
-                ? new Invitation(groupId, origin.get().number(), List.of(), firstMembers, true)
-                : null;
+        return links.isLinked(peerId)
+                ? null
+                : new Invitation(groupId, origin.get().number(), List.of(), firstMembers, raft.isLeader());
     }
 }

@@ -49,6 +49,7 @@ class LifeRulesTest {
                         "Join JOIN",
                         "Join REFUSE_ENDED",
                         "Invite JOIN",
+                        "Follow FOUND",
                         "Restore FOUND");
     }
 
@@ -98,6 +99,31 @@ class LifeRulesTest {
                 new LifeRules(1, 7, new Holding(life, OriginMark.NONE, 0, Membership.NONE), Inventory.EMPTY);
 
         assertThat(rules.decide(new Request.Create(MEMBERS), new Evidence(sighting, Verdict.MEMBERS_SILENT)))
+                .isEqualTo(ruling);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "UNKNOWN, true, FELLOW, PROVEN, FOUND",
+        "UNKNOWN, false, FELLOW, PROVEN, NOTHING",
+        "UNKNOWN, true, FELLOW, MEMBERS_SILENT, NOTHING",
+        "UNKNOWN, true, NONE, PROVEN, NOTHING",
+        "UNKNOWN, true, RECORDED, PROVEN, NOTHING",
+        "UNKNOWN, true, FOREIGN, PROVEN, NOTHING",
+        "LOST, true, FELLOW, PROVEN, NOTHING",
+        "REMOVED, true, FELLOW, PROVEN, NOTHING",
+        "ENDED, true, FELLOW, PROVEN, NOTHING"
+    })
+    void shouldFoundUnaskedOnlyBesideAFellow(
+            final GroupLife life,
+            final boolean isWitness,
+            final Sighting sighting,
+            final Verdict proof,
+            final Ruling ruling) {
+        final LifeRules rules =
+                new LifeRules(1, 7, new Holding(life, OriginMark.NONE, 0, Membership.NONE), Inventory.EMPTY);
+
+        assertThat(rules.decide(new Request.Follow(MEMBERS, isWitness), new Evidence(sighting, proof)))
                 .isEqualTo(ruling);
     }
 

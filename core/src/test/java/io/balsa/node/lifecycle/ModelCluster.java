@@ -121,6 +121,7 @@ final class ModelCluster {
                 case 15 -> restore(membersWith(host));
                 case 16 -> end(random.nextBoolean());
                 case 17 -> loseDisk(host);
+                case 18 -> follow(host);
                 default -> invite(host);
             }
         }
@@ -221,6 +222,26 @@ final class ModelCluster {
                     .as("a creation adds no stray replica")
                     .isTrue();
             host.store(current, GroupLife.EMPTY, 1);
+        }
+    }
+
+    /** Any replica may be without a leader, even one of a group that has ended or was replaced. */
+    private void follow(final Host host) {
+        for (final Host caller : running()) {
+            final Group group = caller.group;
+            if (group == null || !group.firstMembers.contains(host.id)) {
+                continue;
+            }
+            final Request request = new Request.Follow(group.firstMembers, host.isWitness);
+            if (decide(host, request, claim(host, group.firstMembers)) == Ruling.FOUND) {
+                assertThat(group.origin.index())
+                        .as("only a creation is completed")
+                        .isOne();
+                assertThat(group.earlierHolders)
+                        .as("a host votes only with the disk that it had")
+                        .doesNotContain(host.id);
+                host.store(group, GroupLife.STORED, 0);
+            }
         }
     }
 

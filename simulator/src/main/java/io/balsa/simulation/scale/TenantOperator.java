@@ -190,7 +190,7 @@ final class TenantOperator {
         }
     }
 
-    /** Does what the manual says about old replicas of a restored group, and about interrupted creations and drains. Returns a text for a violation. */
+    /** Does what the manual says about old replicas of a restored group, and about interrupted drains. Returns a text for a violation. */
     String mend() {
         final String failure = lastFailure;
         for (final int hostId : cluster.runningIds()) {
@@ -201,14 +201,6 @@ final class TenantOperator {
                 }
             }
         }
-        cluster.survey().groups().forEach((groupId, replicas) -> {
-            if (replicas.stream().allMatch(replica -> replica.term() == 0)) {
-                final int[] members = replicas.getFirst().firstMembers().stream()
-                        .mapToInt(id -> id)
-                        .toArray();
-                run(LONG_MS, () -> admin().create(groupId, 1, members));
-            }
-        });
         drainedIds.stream()
                 .filter(id -> !emptyIds.contains(id))
                 .forEach(id -> run(LONG_MS, () -> admin().drain(id, _ -> {})));
