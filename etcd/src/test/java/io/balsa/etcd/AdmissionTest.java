@@ -62,10 +62,11 @@ class AdmissionTest {
                     isSent = true;
                     final long syncedNs = (nowNs / syncNs + 2) * syncNs;
                     busyUntilNs = Math.max(busyUntilNs, syncedNs) + costNs / 2 + random.nextLong(costNs);
-                    schedule(() -> queue.onAnswer(this, true, 1, () -> new byte[0]), busyUntilNs - nowNs);
+                    final var unused =
+                            schedule(() -> queue.onAnswer(this, true, 1, () -> new byte[0]), busyUntilNs - nowNs);
                 }
             };
-            request.whenComplete((_, _) -> endNs = nowNs + WAY_NS);
+            final var unused = request.whenComplete((_, _) -> endNs = nowNs + WAY_NS);
             calls.add(this);
             queue.add(request);
         }

@@ -60,7 +60,8 @@ public record LifeRules(int hostId, int groupId, Holding own, Inventory inventor
             // If this host is a member, the leader invites it.
             case FOREIGN -> Ruling.NOTHING;
             case MEMBER -> Ruling.JOIN;
-            case FELLOW -> Ruling.FOUND;
+            // This host may have lost its disk, and a silent member may have committed entries with it.
+            case FELLOW -> evidence.proof() == Verdict.MEMBERS_SILENT ? Ruling.WAIT : Ruling.FOUND;
             case RECORDED -> besideSilentHolders(members);
 
             case NONE ->

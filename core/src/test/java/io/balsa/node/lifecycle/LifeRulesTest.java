@@ -89,7 +89,7 @@ class LifeRulesTest {
 
     @ParameterizedTest
     @CsvSource({
-        "UNKNOWN, FELLOW, FOUND",
+        "UNKNOWN, FELLOW, WAIT",
         "UNKNOWN, MEMBER, JOIN",
         "LOST, FELLOW, JOIN",
         "REMOVED, RECORDED, REFUSE_REMOVED"
