@@ -84,7 +84,8 @@ record Admission(int window, long roundTripNs, long provenNs, long measuredNs, l
      */
     Decision decide(final long waitedNs, final long remainingNs, final long nowNs, final int inStore) {
         final boolean isOutdated = inStore == 0 && nowNs - measuredNs >= MEMORY_NS;
-        final double neededNs = isOutdated ? 0 : Math.max((double) provenNs, MARGIN * targetNs(provenNs) * inStore / window);
+        final double neededNs =
+                isOutdated ? 0 : Math.max((double) provenNs, MARGIN * targetNs(provenNs) * inStore / window);
         if (waitedNs < remainingNs) {
             return remainingNs > neededNs ? Decision.SEND : Decision.WAIT;
         }

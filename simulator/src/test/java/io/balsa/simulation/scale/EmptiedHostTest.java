@@ -27,8 +27,10 @@ class EmptiedHostTest {
     @ValueSource(booleans = {false, true})
     void shouldKeepAnEmptiedHostFromVoting(final boolean allRestart) {
         createOn(3);
-        cluster.kill(3);
+        // An id that only a silent host holds is not founded again, so host 1 must see these replicas.
         createOn(1);
+        assertThat(replicasOn(3).filter(raft -> raft.lastIndex() == 0).count()).isGreaterThan(GROUPS / 2);
+        cluster.kill(3);
         createOn(2);
         awaitCommitsOn(2);
         cluster.passMs(2_000);

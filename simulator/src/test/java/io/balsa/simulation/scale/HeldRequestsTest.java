@@ -20,7 +20,10 @@ class HeldRequestsTest {
         cluster.awaitLeaders();
         final int leaderId = cluster.leaderOf(0);
         final SteppedHost leader = cluster.host(leaderId).agents();
-        cluster.submit(0, new byte[1]);
+        // The session earns credit for the commands that will not commit.
+        for (int i = 0; i < 100; i++) {
+            cluster.submit(0, new byte[1]);
+        }
         cluster.awaitCalls();
         cluster.runningIds().stream().filter(id -> id != leaderId).forEach(id -> cluster.deafen(leaderId, id, true));
         for (int sent = 0; leader.untilRequestsDueNs() == Long.MAX_VALUE; sent++) {
