@@ -426,7 +426,12 @@ public final class FaultInjector {
                 afterwards(fault, () -> machine.cutPower(survivalOf(fault.parameter()), 0));
             }
             case OLD_FILE -> damage.turnBackFile(lasting, fault.durationNs());
-            case REPLACE -> machine.replace();
+            case REPLACE -> {
+                // A cluster begins only with all its first members, and before that it cannot replace any.
+                if (cluster.checkers().electionSafety().ledTerms() > 0) {
+                    machine.replace();
+                }
+            }
             case WIPE -> damage.wipe();
             default -> damage.turnBack(lasting, fault.durationNs());
         }
