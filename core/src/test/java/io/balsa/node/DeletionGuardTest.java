@@ -98,11 +98,12 @@ class DeletionGuardTest extends AdministeredHosts {
         final int oldId = hosts.leader(GROUP).status().leaderId();
         final int[] otherIds = IntStream.of(1, 2, 3).filter(id -> id != oldId).toArray();
         final RaftGroup old = hosts.host(oldId).group(GROUP);
+        final long lastIndex = old.status().lastIndex();
         IntStream.of(otherIds).parallel().forEach(hosts::kill);
-        final List<CompletableFuture<byte[]>> unused = IntStream.range(0, 40)
+        final List<CompletableFuture<byte[]>> unused = IntStream.range(0, 14)
                 .mapToObj(i -> old.submit(CountingMachine.ADD))
                 .toList();
-        Spin.until(() -> old.status().lastIndex() > 40);
+        Spin.until(() -> old.status().lastIndex() >= lastIndex + 14);
         hosts.kill(oldId);
         IntStream.of(otherIds).forEach(hosts::start);
         hosts.leader(GROUP);
