@@ -12,6 +12,9 @@ import org.agrona.DirectBuffer;
  * <p>Threading: one thread at a time. That thread also takes the times, so the methods should be quick and must not block.
  */
 public interface Workload {
+    /** Result of {@link #onEvent} for an event that no operation has caused. It is counted, but not timed. */
+    long UNTIMED = -1;
+
     /** Returns the names of the kinds of operation, which are reported apart. A name has letters, digits, '_' and '-'. */
     List<String> kinds();
 
@@ -40,5 +43,26 @@ public interface Workload {
     /** Returns whether it is a normal outcome that the state machine has rejected this request. If not, the load fails. */
     default boolean allowsRejection(final Operation operation, final String reason) {
         return false;
+    }
+
+    /** Returns how many further clients only receive events, each with its own session. */
+    default int subscribers() {
+        return 0;
+    }
+
+    /**
+     * Sends the command that subscribes a client. It is called once for each subscriber, before anything is measured. The answer goes to
+     * {@link #onAnswer}, with the kind {@link Operation#PREPARATION}.
+     */
+    default void subscribe(final Operation operation) {}
+
+    /**
+     * Checks an event that a subscriber has received, and throws an exception if it is wrong. Ownership: the buffer is borrowed.
+     *
+     * @return the {@linkplain Operation#number number} of the operation that caused the event, or {@link #UNTIMED}. The latency of the
+     *     event starts when that operation was due to be sent
+     */
+    default long onEvent(final DirectBuffer buffer, final int offset, final int length) {
+        return UNTIMED;
     }
 }
