@@ -152,7 +152,7 @@ public final class Node implements Transport.Listener {
             store.apply(new String(entry.data(), UTF_8));
         }
         if (entry.index() - storage.appliedIndex() >= ENTRIES_PER_SNAPSHOT) {
-            storage.compact(raft.createSnapshot(entry, store.snapshot()));
+            storage.compact(raft.createSnapshot(entry.index(), store.snapshot()));
         }
     }
 

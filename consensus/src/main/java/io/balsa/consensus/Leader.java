@@ -7,7 +7,6 @@ import io.balsa.consensus.membership.MembershipRefusedException;
 import io.balsa.consensus.progress.Progress;
 import io.balsa.consensus.progress.ProgressState;
 import io.balsa.consensus.progress.ProgressTracker;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Decides the order of the log. The leader assigns an index to each proposal and replicates the entry. It commits the entry when a quorum
@@ -26,9 +25,6 @@ final class Leader {
     private final LeadershipTransfer transfer;
     private final LeaderReads reads;
     private final Replication replication;
-
-    /** Created at its first use, because most replicas never need it. */
-    private @Nullable UncommittedBytes uncommitted;
 
     private int ownSlot;
     private long termStartIndex;
@@ -58,9 +54,6 @@ final class Leader {
     void start() {
         ownSlot = tracker.slotOf(state.nodeId());
         tracker.reset(state.lastIndex());
-        if (uncommitted != null) {
-            uncommitted.clear();
-        }
         reads.start();
         state.retellHistory();
         replication.leaving(false);
@@ -181,41 +174,17 @@ final class Leader {
 
     private boolean isTooMuch(final int entryCount, final long bytes) {
         final RaftConfig config = state.config();
-        // The followers can commit without this leader's disk. The entries then stay in its memory.
-        final long releasedIndex = Math.min(state.commitIndex(), state.persistedIndex());
-        if (state.lastIndex() - releasedIndex + entryCount > config.maxUncommittedEntries()) {
+        if (state.lastIndex() - state.releasedIndex() + entryCount > config.maxUncommittedEntries()) {
             return true;
         }
-        if (uncommitted == null) {
-            return false;
-        }
-        uncommitted.onCommitted(releasedIndex);
-        return uncommitted.total() > 0 && bytes > 0 && uncommitted.total() + bytes > config.maxUncommittedBytes();
-    }
-
-    void onApplied(final long index) {
-        // Proposals from before the limit was turned off are still counted.
-        if (uncommitted != null || hasByteLimit()) {
-            uncommitted().onApplied(index);
-        }
-    }
-
-    private boolean hasByteLimit() {
-        return state.config().maxUncommittedBytes() != Long.MAX_VALUE;
-    }
-
-    private UncommittedBytes uncommitted() {
-        if (uncommitted == null) {
-            uncommitted = new UncommittedBytes();
-        }
-        return uncommitted;
+        final long countedBytes = bytes > 0 ? state.uncommittedBytes() : 0;
+        return countedBytes > 0 && bytes > config.maxUncommittedBytes() - countedBytes;
     }
 
     private long append(final int entryCount, final long bytes) {
-        if (hasByteLimit()) {
-            uncommitted().add(state.lastIndex() + entryCount, bytes);
-        }
-        return state.terms().append(entryCount, state.term());
+        final long index = state.terms().append(entryCount, state.term());
+        state.countBytes(index, state.lastIndex(), bytes);
+        return index;
     }
 
     /**

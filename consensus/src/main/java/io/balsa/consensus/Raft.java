@@ -275,6 +275,15 @@ public class Raft {
         roles.leader().onQuorumMoved();
     }
 
+    /**
+     * Makes {@link #groupCommit} wait for all voters while some have no zone, and the others are in fewer than two zones.
+     *
+     * @hidden only {@code RawNode} uses it
+     */
+    public void awaitVotersWithoutZone() {
+        tracker.awaitVotersWithoutZone();
+    }
+
     /** Sets the zone of a member: a positive number, or 0 for none. Returns false if the node is not a member. */
     public boolean zone(final int nodeId, final int zone) {
         final int slot = tracker.slotOf(nodeId);
@@ -326,7 +335,16 @@ public class Raft {
      * {@link RaftConfig#maxUncommittedBytes} until it is applied.
      */
     public void onApplied(final long index) {
-        roles.leader().onApplied(index);
+        state.uncommitted().onApplied(index);
+    }
+
+    /**
+     * Reports the length of an entry that the caller has appended after {@link #onAppendRequest}, or has found in the log at the start. If
+     * this node becomes leader, the entry counts toward {@link RaftConfig#maxUncommittedBytes} like its own proposals. Optional; call it in
+     * log order, before the next input or drain.
+     */
+    public void onEntryBytes(final long index, final long bytes) {
+        state.countBytes(index, index, bytes);
     }
 
     /**

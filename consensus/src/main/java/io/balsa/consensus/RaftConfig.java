@@ -23,8 +23,8 @@ package io.balsa.consensus;
  *     append
  * @param maxUncommittedEntries maximum number of proposed entries that are not committed, or not durable on the leader, at least 1; above
  *     it, proposals return {@link Refusal#BACK_PRESSURED}
- * @param maxUncommittedBytes the same limit in bytes, at least 1. With {@link Raft#onApplied}, bytes count until they are applied. A
- *     proposal of any size is accepted if no other proposal counts
+ * @param maxUncommittedBytes the same limit in bytes, at least 1. With {@link Raft#onApplied}, bytes count until they are applied. Entries
+ *     of earlier terms count, too; see {@link Raft#onEntryBytes}. A proposal of any size is accepted if no other proposal counts
  * @param eagerCommit whether followers learn about a new commit index immediately, instead of with the next append or heartbeat
  * @param maxApplyAheadEntries maximum number of committed entries that a leader applies before they are durable on its own disk; 0 for none
  * @param leaseDurationNs duration of a lease, 0 for no lease; see {@link Raft#requestLeaseRead}. The lease starts with a heartbeat that a

@@ -27,6 +27,8 @@ final class RaftState {
     private @Nullable Failover failover;
     /** Created at the first use, because a process can have many idle groups. */
     private @Nullable History history;
+    /** Created at the first use, because nodes and hosts count no bytes. */
+    private @Nullable UncommittedBytes uncommitted;
 
     RaftState(final RaftConfig config, final RecoveredState recovered, final Persistence persistence) {
         this.config = config;
@@ -111,6 +113,36 @@ final class RaftState {
 
     void onPersisted(final long sequence) {
         persistence.onPersisted(sequence);
+    }
+
+    /** Returns the index after which entries count as uncommitted. Followers can commit without this disk; the entries then stay in memory. */
+    long releasedIndex() {
+        return Math.min(commitIndex, persistedIndex());
+    }
+
+    /** Returns the bytes that count toward {@link RaftConfig#maxUncommittedBytes}. */
+    long uncommittedBytes() {
+        if (uncommitted == null) {
+            return 0;
+        }
+        uncommitted.onCommitted(releasedIndex());
+        return uncommitted.total();
+    }
+
+    /** Counts the bytes of new entries, unless they are already committed. */
+    void countBytes(final long firstIndex, final long lastIndex, final long bytes) {
+        if (bytes > 0 && lastIndex > commitIndex) {
+            final UncommittedBytes counted = uncommitted();
+            counted.onCommitted(releasedIndex());
+            counted.add(firstIndex, lastIndex, bytes);
+        }
+    }
+
+    UncommittedBytes uncommitted() {
+        if (uncommitted == null) {
+            uncommitted = new UncommittedBytes();
+        }
+        return uncommitted;
     }
 
     long lastIndex() {
@@ -236,6 +268,9 @@ final class RaftState {
         history().onTruncated(fromIndex);
         memberships.truncate(fromIndex);
         persistence.onTruncated(fromIndex);
+        if (uncommitted != null) {
+            uncommitted.truncate(fromIndex);
+        }
     }
 
     /**
@@ -279,6 +314,10 @@ final class RaftState {
             history().onLogReplaced(index);
             persistence.onLogReplaced(index);
             memberships.clear();
+        }
+        if (uncommitted != null) {
+            uncommitted.removeUpTo(index);
+            uncommitted.truncate(lastIndex() + 1);
         }
         commitIndex = Math.max(commitIndex, index);
         endSnapshot(index);

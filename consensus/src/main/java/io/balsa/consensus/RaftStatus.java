@@ -136,6 +136,11 @@ public final class RaftStatus {
         return roles.isLeader() ? state.commitIndex() : roles.follower().reportedCommitIndex();
     }
 
+    /** Returns the bytes that count toward {@link RaftConfig#maxUncommittedBytes}, in any role. */
+    public long uncommittedBytes() {
+        return state.uncommittedBytes();
+    }
+
     /** Returns the current membership. */
     public Membership membership() {
         return tracker.membership();
@@ -219,6 +224,11 @@ public final class RaftStatus {
         return tracker.groupCommit();
     }
 
+    /** Returns whether this node leads, has committed an entry of its term, and knows that two zones have all committed entries. */
+    public boolean isCommittedInTwoZones() {
+        return roles.isLeader() && state.commitTerm() == term() && tracker.indexInTwoZones() >= commitIndex();
+    }
+
     /** Returns the zone of the member in a slot of {@link #membership}, 0 for none. */
     public int zoneAt(final int slot) {
         return tracker.zoneAt(slot);
@@ -237,6 +247,13 @@ public final class RaftStatus {
                     + "; ask the leader about a member");
         }
         return tracker.progressAt(slot);
+    }
+
+    @Override
+    public String toString() {
+        return "RaftStatus[nodeId=" + state.nodeId() + ", role=" + role() + ", term=" + term() + ", leaderId="
+                + leaderId() + ", commitIndex=" + commitIndex() + ", lastIndex=" + lastIndex() + ", " + membership()
+                + "]";
     }
 
     /** Returns the election timer, so that tests can control the start of elections. */

@@ -173,15 +173,21 @@ class FlowControlTest {
     }
 
     @Test
-    void shouldResetTheUncommittedBytesInANewTerm() {
-        final ScriptedRaft leader = ScriptedRaft.settledLeader(3, settings -> settings.maxUncommittedBytes(100));
-        leader.raft().propose(1, 100);
-        leader.settle();
-        leader.raft().stepDown();
+    void shouldKeepEitherLimitInANewTermUntilTheOldEntriesAreCommitted() {
+        for (final ScriptedRaft leader : new ScriptedRaft[] {
+            ScriptedRaft.settledLeader(3, settings -> settings.maxUncommittedEntries(4)),
+            ScriptedRaft.settledLeader(3, settings -> settings.maxUncommittedBytes(100))
+        }) {
+            leader.raft().propose(4, 100);
+            leader.settle();
+            leader.raft().stepDown();
 
-        leader.leader();
+            leader.leader();
 
-        assertThat(leader.raft().propose(1, 100)).isPositive();
+            assertThat(leader.raft().propose(1, 1)).isEqualTo(Refusal.BACK_PRESSURED);
+            leader.accept(2, 6).settle();
+            assertThat(leader.raft().propose(4, 100)).isEqualTo(7);
+        }
     }
 
     // ---- entries to apply

@@ -11,8 +11,8 @@ class UncommittedBytesTest {
 
     @Test
     void shouldFreeAProposalOnceAllOfItIsCommitted() {
-        uncommitted.add(3, 30);
-        uncommitted.add(5, 20);
+        uncommitted.add(1, 3, 30);
+        uncommitted.add(4, 5, 20);
 
         uncommitted.onCommitted(2);
         assertThat(uncommitted.total()).isEqualTo(50);
@@ -24,13 +24,16 @@ class UncommittedBytesTest {
     }
 
     @Test
-    void shouldBeEmptyWhenCleared() {
-        uncommitted.add(3, 30);
+    void shouldFreeRemovedProposalsButKeepOneThatIsCutUntilItsRestIsCommitted() {
+        uncommitted.add(1, 3, 30);
+        uncommitted.add(4, 5, 20);
 
-        uncommitted.clear();
+        uncommitted.truncate(4);
+        assertThat(uncommitted.total()).isEqualTo(30);
+        uncommitted.truncate(2);
+        assertThat(uncommitted.total()).isEqualTo(30);
+        uncommitted.onCommitted(1);
 
-        assertThat(uncommitted.total()).isZero();
-        uncommitted.onCommitted(3);
         assertThat(uncommitted.total()).isZero();
     }
 
@@ -40,14 +43,14 @@ class UncommittedBytesTest {
     @Test
     void shouldNeverFreeBytesTooEarlyWhenManyProposalsAreUncommitted() {
         final Random random = new Random(3);
-        final long[] bytes = new long[2001];
+        final long[] bytes = new long[5001];
         long last = 0;
         long committed = 0;
-        for (int step = 0; step < 4000 && last < 2000; step++) {
+        for (int step = 0; step < 10_000 && last < 5000; step++) {
             if (random.nextInt(16) > 0) {
                 last++;
                 bytes[(int) last] = random.nextInt(100);
-                uncommitted.add(last, bytes[(int) last]);
+                uncommitted.add(last, last, bytes[(int) last]);
             } else {
                 committed += random.nextInt((int) Math.min(20, last - committed + 1));
                 uncommitted.onCommitted(committed);
@@ -68,7 +71,7 @@ class UncommittedBytesTest {
     void shouldCountExactlyWhenFewProposalsAreUncommitted() {
         for (long index = 1; index <= 1000; index++) {
             uncommitted.onCommitted(index - 64);
-            uncommitted.add(index, index);
+            uncommitted.add(index, index, index);
             assertThat(uncommitted.total()).isEqualTo(sum(Math.max(1, index - 63), index));
         }
     }

@@ -1,6 +1,7 @@
 package io.balsa.testkit;
 
 import io.balsa.consensus.raw.Entry;
+import io.balsa.consensus.raw.EntryFetch;
 import io.balsa.consensus.raw.HardState;
 import io.balsa.consensus.raw.Snapshot;
 import io.balsa.consensus.raw.Storage;
@@ -11,8 +12,8 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Compares one open {@link Storage} with the model, and throws an {@link AssertionError} for the first difference. */
@@ -20,12 +21,20 @@ final class StorageCheck {
     private static final Duration SNAPSHOT_TIMEOUT = Duration.ofSeconds(5);
     private static final int SHOWN_BYTES = 16;
 
+    /** See {@link StorageContract#awaitFetch}. */
+    @FunctionalInterface
+    interface Loader {
+        List<Entry> await(EntryFetch fetch) throws Exception;
+    }
+
     private final Storage storage;
+    private final Loader loader;
     private final StorageModel model;
     private List<Entry> earlierResult = List.of();
     private List<Entry> earlierCopy = List.of();
 
-    StorageCheck(final Storage storage, final StorageModel model) {
+    StorageCheck(final Storage storage, final StorageModel model, final Loader loader) {
+        this.loader = loader;
         this.storage = storage;
         this.model = model;
     }
@@ -119,11 +128,16 @@ final class StorageCheck {
                     "entries() must be empty from the deleted index " + (first - 1),
                     List.of(),
                     entries(first - 1, last + 1, Long.MAX_VALUE));
+            equal(
+                    "a fetch must be empty from the deleted index " + (first - 1),
+                    List.of(),
+                    fetched(new EntryFetch(2, model.hardState().term(), first - 1, last + 1, Long.MAX_VALUE)));
         }
         checkEarlierResult();
         if (first <= last) {
             checkLimits(first, last + 1);
             checkLimits((first + last) / 2, last + 1);
+            checkFetches(first, last + 1);
             earlierResult = checkEntries(first, last + 1, Long.MAX_VALUE);
             earlierCopy = List.copyOf(earlierResult);
         }
@@ -155,8 +169,30 @@ final class StorageCheck {
     }
 
     private List<Entry> checkEntries(final long from, final long until, final long maxBytes) {
-        final String call = describe(from, until, maxBytes);
-        final List<Entry> found = entries(from, until, maxBytes);
+        return checked(describe(from, until, maxBytes), entries(from, until, maxBytes), from, until, maxBytes);
+    }
+
+    /** The ranges repeat after each write, so a result that the storage has kept for too long shows. */
+    private void checkFetches(final long first, final long end) {
+        final long term = model.hardState().term();
+        for (final EntryFetch fetch : List.of(
+                new EntryFetch(2, term, first, end, Long.MAX_VALUE),
+                new EntryFetch(3, term, first, end, model.entry(first).sizeBytes()),
+                new EntryFetch(3, term, first, first + 1, Long.MAX_VALUE),
+                new EntryFetch(EntryFetch.STATE_MACHINE, term, (first + end) / 2, end, Long.MAX_VALUE))) {
+            checked(fetch.toString(), fetched(fetch), fetch.fromIndex(), fetch.untilIndexExclusive(), fetch.maxBytes());
+        }
+    }
+
+    private List<Entry> fetched(final EntryFetch fetch) {
+        return call("tryEntries(" + fetch + ")", () -> {
+            final List<Entry> found = storage.tryEntries(fetch);
+            return found == null ? loader.await(fetch) : found;
+        });
+    }
+
+    private List<Entry> checked(
+            final String call, final List<Entry> found, final long from, final long until, final long maxBytes) {
         atLeast(call + " must return the first entry, whatever its size", 1, found.size());
         atMost(call + " returns too many entries; the end is exclusive", until - from, found.size());
         long index = from;
@@ -199,9 +235,9 @@ final class StorageCheck {
                 + ")";
     }
 
-    private static <T> T call(final String call, final Supplier<T> method) {
+    private static <T> T call(final String call, final Callable<T> method) {
         try {
-            return Objects.requireNonNull(method.get(), "the result is null");
+            return Objects.requireNonNull(method.call(), "the result is null");
         } catch (final Exception e) {
             throw new AssertionError(call + " is a valid call, but has failed: " + e, e);
         }

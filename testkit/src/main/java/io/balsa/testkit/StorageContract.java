@@ -4,6 +4,7 @@ import io.balsa.consensus.membership.Membership;
 import io.balsa.consensus.membership.MembershipChange;
 import io.balsa.consensus.raw.ConfChange;
 import io.balsa.consensus.raw.Entry;
+import io.balsa.consensus.raw.EntryFetch;
 import io.balsa.consensus.raw.HardState;
 import io.balsa.consensus.raw.Ready;
 import io.balsa.consensus.raw.Snapshot;
@@ -62,6 +63,15 @@ public abstract class StorageContract<S extends Storage> {
      * entries that the snapshot contains. A storage that includes the state machine takes the snapshot as its new state.
      */
     protected abstract void compact(S storage, Snapshot snapshot) throws Exception;
+
+    /**
+     * Waits for a fetch for which {@link Storage#tryEntries} has returned null, and returns the entries that the program would pass to
+     * {@code RawNode.onEntriesFetched}. Only a storage that loads entries in the background needs this method.
+     */
+    protected List<Entry> awaitFetch(final S storage, final EntryFetch fetch) throws Exception {
+        throw new AssertionError("tryEntries returned null, so the storage loads in the background: " + fetch
+                + "; override StorageContract.awaitFetch");
+    }
 
     /** Returns whether the storage survives a restart; true by default. If false, the tests open each storage only once. */
     protected boolean isDurable() {

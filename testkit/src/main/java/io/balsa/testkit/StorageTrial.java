@@ -158,7 +158,7 @@ final class StorageTrial<S extends Storage> implements AutoCloseable {
 
     private void open() throws Exception {
         final S storage = contract.open(directory, StorageSamples.FIRST_MEMBERS);
-        opened = new Opened<>(storage, new StorageCheck(storage, model));
+        opened = new Opened<>(storage, new StorageCheck(storage, model, fetch -> contract.awaitFetch(storage, fetch)));
         readyNumber = 0;
     }
 

@@ -8,6 +8,7 @@ import io.balsa.consensus.membership.Membership;
 import io.balsa.consensus.membership.MembershipChanger;
 import io.balsa.consensus.raw.ConfChange;
 import io.balsa.consensus.raw.Entry;
+import io.balsa.consensus.raw.EntryFetch;
 import io.balsa.consensus.raw.HardState;
 import io.balsa.consensus.raw.Ready;
 import io.balsa.consensus.raw.Snapshot;
@@ -37,6 +38,7 @@ final class JournalStorage implements Storage, Closeable {
         RETURNS_ONE_ENTRY_AT_A_TIME(""),
         RAISES_COMMIT_TO_SNAPSHOT(""),
         PREPARES_SNAPSHOT_ON_REQUEST(""),
+        FETCHES_IN_BACKGROUND(""),
 
         LOSES_VOTE_AT_RESTART("the vote is wrong"),
         SKIPS_CHANGE_OF_VOTE_ALONE("the vote is wrong"),
@@ -65,6 +67,8 @@ final class JournalStorage implements Storage, Closeable {
         OMITS_LARGE_FIRST_ENTRY("must return the first entry"),
         SKIPS_DELETED_ENTRIES("must be empty from the deleted index"),
         THROWS_FOR_DELETED_ENTRIES("is a valid call, but has failed"),
+        ANSWERS_EMPTY_UNTIL_LOADED("must return the first entry"),
+        KEEPS_FETCHED_ENTRIES_AFTER_A_WRITE("EntryFetch[receiverId=2"),
         SORTS_KEYS_AS_TEXT("with the wrong index"),
         STORES_LENGTH_AS_SHORT("with the wrong data"),
         DROPS_CONTEXT("with the wrong context, from byte 0"),
@@ -88,6 +92,7 @@ final class JournalStorage implements Storage, Closeable {
     private final Membership firstMembers;
     private final Writer journal;
     private final NavigableMap<Long, Entry> log = new TreeMap<>();
+    private final NavigableMap<Long, Entry> fetchedByIndex = new TreeMap<>();
     private HardState state = HardState.EMPTY;
     private Snapshot snapshot;
     private long baseIndex;
@@ -280,6 +285,24 @@ final class JournalStorage implements Storage, Closeable {
             case RETURNS_LIVE_VIEW -> view(from, found.size());
             default -> found;
         };
+    }
+
+    @Override
+    public List<Entry> tryEntries(final EntryFetch fetch) {
+        return switch (trait) {
+            case FETCHES_IN_BACKGROUND, KEEPS_FETCHED_ENTRIES_AFTER_A_WRITE -> null;
+            case ANSWERS_EMPTY_UNTIL_LOADED -> List.of();
+            default -> Storage.super.tryEntries(fetch);
+        };
+    }
+
+    List<Entry> load(final EntryFetch fetch) {
+        final List<Entry> found = Storage.super.tryEntries(fetch);
+        return trait == Trait.KEEPS_FETCHED_ENTRIES_AFTER_A_WRITE
+                ? found.stream()
+                        .map(entry -> fetchedByIndex.computeIfAbsent(entry.index(), _ -> entry))
+                        .toList()
+                : found;
     }
 
     private List<Entry> view(final long from, final int size) {

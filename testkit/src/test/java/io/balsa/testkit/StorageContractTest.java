@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.consensus.RaftConfig;
 import io.balsa.consensus.membership.Membership;
+import io.balsa.consensus.raw.Entry;
+import io.balsa.consensus.raw.EntryFetch;
 import io.balsa.consensus.raw.MemoryStorage;
 import io.balsa.consensus.raw.RawNode;
 import io.balsa.consensus.raw.Ready;
@@ -58,6 +60,7 @@ class StorageContractTest {
                 "KEEPS_LOG_AFTER_SNAPSHOT",
                 "FLUSHES_ONLY_AT_CLOSE",
                 "COMPACTS_WHOLE_LOG",
+                "KEEPS_FETCHED_ENTRIES_AFTER_A_WRITE",
                 "DROPS_V1"
             })
     void shouldFindMistakeWithRandomWrites(final Trait mistake) {
@@ -162,6 +165,11 @@ class StorageContractTest {
             @Override
             protected void compact(final JournalStorage storage, final Snapshot snapshot) throws IOException {
                 storage.compact(snapshot);
+            }
+
+            @Override
+            protected List<Entry> awaitFetch(final JournalStorage storage, final EntryFetch fetch) {
+                return storage.load(fetch);
             }
 
             @Override

@@ -24,6 +24,7 @@ public final class ProgressTracker {
     private int maxInflightAppends;
     private long maxInflightBytes;
     private boolean groupCommit;
+    private boolean awaitsVotersWithoutZone;
 
     /**
      * Creates the progress of all members.
@@ -100,6 +101,11 @@ public final class ProgressTracker {
         groupCommit = on;
     }
 
+    /** See {@code Raft.awaitVotersWithoutZone}. */
+    public void awaitVotersWithoutZone() {
+        awaitsVotersWithoutZone = true;
+    }
+
     /** Returns whether a commit needs voters in two zones. {@code ZoneQuorum} describes this rule and its exceptions. */
     public boolean groupCommit() {
         return groupCommit;
@@ -112,10 +118,7 @@ public final class ProgressTracker {
      * to the new zone without its disk.
      */
     public void zone(final int slot, final int zone) {
-        if (zoneBySlot.length == 0) {
-            zoneBySlot = new int[membership.memberCount()];
-        }
-        if (membership.needsTwoZones() && zone != zoneBySlot[slot] && progressBySlot.length > 0) {
+        if (zone != zones()[slot] && membership.needsTwoZones() && progressBySlot.length > 0) {
             progressBySlot[slot].onForgotten();
         }
         zoneBySlot[slot] = zone;
@@ -181,13 +184,33 @@ public final class ProgressTracker {
      * {@code ZoneQuorum}.
      */
     public long committedIndex() {
+        final long quorumIndex = JointQuorum.committedIndex(membership, matchBySlot(), scratch);
+        if (!groupCommit) {
+            return quorumIndex;
+        }
+        if (awaitsVotersWithoutZone) {
+            return Math.min(quorumIndex, ZoneQuorum.provenIndex(membership, valueBySlot, zones()));
+        }
+        return Math.min(quorumIndex, ZoneQuorum.committedIndex(membership, valueBySlot, zones()));
+    }
+
+    /** Returns the highest index that is known to be durable in two zones, 0 for none. */
+    public long indexInTwoZones() {
+        return ZoneQuorum.indexInTwoZones(membership, matchBySlot(), zones());
+    }
+
+    private long[] matchBySlot() {
         for (int slot = 0; slot < valueBySlot.length; slot++) {
             valueBySlot[slot] = progressBySlot[slot].matchIndex();
         }
-        final long quorumIndex = JointQuorum.committedIndex(membership, valueBySlot, scratch);
-        return groupCommit && zoneBySlot.length > 0
-                ? Math.min(quorumIndex, ZoneQuorum.committedIndex(membership, valueBySlot, zoneBySlot))
-                : quorumIndex;
+        return valueBySlot;
+    }
+
+    private int[] zones() {
+        if (zoneBySlot.length == 0) {
+            zoneBySlot = new int[membership.memberCount()];
+        }
+        return zoneBySlot;
     }
 
     /**

@@ -15,6 +15,13 @@ import io.balsa.consensus.membership.Membership;
  * <p>Threading: stateless. Ownership: arrays are borrowed for the call.
  */
 public final class ZoneQuorum {
+    /** What the rule does if the voters of a half are in fewer than two known zones. */
+    private enum OneZone {
+        SKIPS,
+        DOUBTS,
+        BLOCKS
+    }
+
     private ZoneQuorum() {}
 
     /**
@@ -24,20 +31,39 @@ public final class ZoneQuorum {
      * @param zoneBySlot for each slot, the zone of that member, 0 for none
      */
     public static long committedIndex(final Membership membership, final long[] matchBySlot, final int[] zoneBySlot) {
+        return index(membership, matchBySlot, zoneBySlot, membership.needsTwoZones() ? OneZone.BLOCKS : OneZone.SKIPS);
+    }
+
+    /**
+     * Like {@link #committedIndex}, but skips a half only if all its voters are known to be in one zone. A voter without a zone may be the
+     * second zone, so such a half needs all its voters.
+     */
+    public static long provenIndex(final Membership membership, final long[] matchBySlot, final int[] zoneBySlot) {
+        return index(membership, matchBySlot, zoneBySlot, membership.needsTwoZones() ? OneZone.BLOCKS : OneZone.DOUBTS);
+    }
+
+    /** Like {@link #committedIndex}, but skips no half. */
+    public static long indexInTwoZones(final Membership membership, final long[] matchBySlot, final int[] zoneBySlot) {
+        return index(membership, matchBySlot, zoneBySlot, OneZone.BLOCKS);
+    }
+
+    private static long index(
+            final Membership membership, final long[] matchBySlot, final int[] zoneBySlot, final OneZone oneZone) {
         final long storing = ~membership.witnessMask();
-        final long withOneZone = membership.needsTwoZones() ? 0 : Long.MAX_VALUE;
-        final long incoming = half(membership.incomingMask() & storing, matchBySlot, zoneBySlot, withOneZone);
+        final long incoming = half(membership.incomingMask() & storing, matchBySlot, zoneBySlot, oneZone);
         return membership.isJoint()
-                ? Math.min(incoming, half(membership.outgoingMask() & storing, matchBySlot, zoneBySlot, withOneZone))
+                ? Math.min(incoming, half(membership.outgoingMask() & storing, matchBySlot, zoneBySlot, oneZone))
                 : incoming;
     }
 
     /**
      * Returns the highest index that is stored in two zones. To compute it, the method finds the zone with the highest index, and takes the
-     * highest index among the other zones. Returns {@code withOneZone} if the voters are in fewer than two zones.
+     * highest index among the other zones.
      */
     private static long half(
-            final long voters, final long[] matchBySlot, final int[] zoneBySlot, final long withOneZone) {
+            final long voters, final long[] matchBySlot, final int[] zoneBySlot, final OneZone oneZone) {
+        boolean lacksZone = false;
+        long lowest = Long.MAX_VALUE;
         int bestZone = 0;
         long best = -1;
         long second = -1;
@@ -45,7 +71,9 @@ public final class ZoneQuorum {
             final int slot = Long.numberOfTrailingZeros(rest);
             final int zone = zoneBySlot[slot];
             final long match = matchBySlot[slot];
+            lowest = Math.min(lowest, match);
             if (zone == 0) {
+                lacksZone = true;
                 continue;
             }
             if (zone == bestZone) {
@@ -58,6 +86,12 @@ public final class ZoneQuorum {
                 second = Math.max(second, match);
             }
         }
-        return second < 0 ? withOneZone : second;
+        if (second >= 0) {
+            return second;
+        }
+        if (oneZone == OneZone.BLOCKS) {
+            return 0;
+        }
+        return oneZone == OneZone.DOUBTS && lacksZone ? lowest : Long.MAX_VALUE;
     }
 }

@@ -62,7 +62,12 @@ final class Deliveries {
         snapshotIndex = snapshot.index();
         deliveredIndex = snapshot.index();
         history.put(snapshotIndex, snapshot.membership());
+        history.putTerm(snapshotIndex, snapshot.term());
         removals.onApplied(snapshotIndex);
+    }
+
+    void onSnapshotLoaded(final Snapshot snapshot) {
+        release(snapshot.index());
     }
 
     /** Returns the highest index that the state machine can have applied. */
@@ -74,7 +79,8 @@ final class Deliveries {
         return deliveredIndex < committedIndex
                 && !isPaused
                 && deferredBytes < maxUnappliedBytes
-                && !removals.holds(deliveredIndex + 1);
+                && !removals.holds(deliveredIndex + 1)
+                && !log.isAwaitedToApply(deliveredIndex + 1);
     }
 
     List<Entry> next() {
@@ -84,6 +90,7 @@ final class Deliveries {
         final long maxBytes = Math.min(maxBatchBytes, maxUnappliedBytes - deferredBytes);
         List<Entry> entries = log.readToApply(deliveredIndex + 1, committedIndex, maxBytes);
         for (final Entry entry : entries) {
+            history.putTerm(entry.index(), entry.term());
             if (entry.confChange() != null) {
                 final MembershipChange change = entry.confChange().change();
                 if (removals.tryHold(entry.index(), ids.toCore(change))) {
@@ -151,12 +158,12 @@ final class Deliveries {
         return members;
     }
 
-    Snapshot createSnapshot(final Entry last, final byte[] data) {
-        if (last.index() < history.firstIndex() || last.index() > maxAppliedIndex()) {
-            throw new IllegalStateException("a snapshot must end at an applied entry: index=" + last.index() + ", min="
+    Snapshot createSnapshot(final long index, final byte[] data) {
+        if (index < history.firstIndex() || index > maxAppliedIndex()) {
+            throw new IllegalStateException("a snapshot must end at an applied entry: index=" + index + ", min="
                     + history.firstIndex() + ", max=" + maxAppliedIndex()
                     + "; pass the last entry that the state machine has applied");
         }
-        return new Snapshot(last.index(), last.term(), history.at(last.index()), data);
+        return new Snapshot(index, history.termAt(index), history.at(index), data);
     }
 }

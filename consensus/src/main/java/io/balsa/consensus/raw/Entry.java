@@ -51,6 +51,12 @@ public record Entry(
                 + (confChange == null ? 0 : confChange.context().length);
     }
 
+    /** Returns {@link #sizeBytes}, or 0 for the empty entry of a new leader, which must not keep a later leader from proposing. */
+    long proposedBytes() {
+        final long bytes = sizeBytes();
+        return bytes == HEADER_BYTES && confChange == null ? 0 : bytes;
+    }
+
     @Override
     public boolean equals(final @Nullable Object other) {
         return other instanceof Entry that

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  */
 final class EntryLog {
+    final StoredEntries stored;
     private final Storage storage;
     private final RaftStatus status;
     private final MemberHistory history;
@@ -21,7 +22,8 @@ final class EntryLog {
     private long issuedIndex;
     private @Nullable Snapshot unissuedSnapshot;
 
-    EntryLog(final Storage storage, final RaftStatus status, final MemberHistory history) {
+    EntryLog(final Storage storage, final RaftStatus status, final MemberHistory history, final Aliases ids) {
+        stored = new StoredEntries(storage, status, ids);
         this.storage = storage;
         this.status = status;
         this.history = history;
@@ -75,30 +77,33 @@ final class EntryLog {
         unstable.removeUpTo(status.persistedIndex());
     }
 
-    /** Returns the first entries of a range, or none if another thread has just deleted them. */
-    List<Entry> read(final long fromIndex, final long lastIndex, final long maxBytes) {
-        if (fromIndex >= unstable.firstIndex()) {
-            return unstable.slice(fromIndex, lastIndex + 1, maxBytes);
-        }
-        final long untilIndex = Math.min(lastIndex + 1, unstable.firstIndex());
-        final EntrySlice entries = EntrySlice.of(storage.entries(fromIndex, untilIndex, maxBytes));
-        if (entries.isEmpty() ? fromIndex >= storage.firstIndex() : entries.size() > untilIndex - fromIndex) {
-            throw broken("the storage returned a wrong number of entries: count=" + entries.size() + ", fromIndex="
-                    + fromIndex + ", untilIndexExclusive=" + untilIndex);
-        }
-        long index = fromIndex;
-        for (final Entry entry : entries) {
-            if (entry.index() != index || entry.term() != status.termAt(index)) {
-                throw broken("the storage returned a wrong entry: found=" + entry + ", index=" + index + ", term="
-                        + status.termAt(index));
-            }
-            index++;
-        }
-        return entries;
+    /**
+     * Returns the first entries of a range, or none if they are not loaded yet, or if another thread has just deleted them.
+     *
+     * @param receiverId a follower, or {@link EntryFetch#STATE_MACHINE}
+     */
+    List<Entry> read(final long receiverId, final long fromIndex, final long lastIndex, final long maxBytes) {
+        return fromIndex >= unstable.firstIndex()
+                ? unstable.slice(fromIndex, lastIndex + 1, maxBytes)
+                : stored.read(receiverId, fromIndex, Math.min(lastIndex + 1, unstable.firstIndex()), maxBytes);
     }
 
+    /** Returns the first entries of a range, or none if they are not loaded yet. */
     List<Entry> readToApply(final long fromIndex, final long lastIndex, final long maxBytes) {
-        final List<Entry> entries = read(fromIndex, lastIndex, maxBytes);
+        final List<Entry> entries = read(EntryFetch.STATE_MACHINE, fromIndex, lastIndex, maxBytes);
+        return isAwaitedToApply(fromIndex) ? entries : present(entries, fromIndex);
+    }
+
+    /** Returns whether the state machine must wait for the storage to load an entry. */
+    boolean isAwaitedToApply(final long index) {
+        return stored.isAwaited(EntryFetch.STATE_MACHINE, index);
+    }
+
+    List<Entry> readAtStart(final long fromIndex, final long lastIndex, final long maxBytes) {
+        return present(stored.readNow(fromIndex, lastIndex + 1, maxBytes), fromIndex);
+    }
+
+    private List<Entry> present(final List<Entry> entries, final long fromIndex) {
         if (entries.isEmpty()) {
             throw deletedTooEarly(fromIndex - 1);
         }

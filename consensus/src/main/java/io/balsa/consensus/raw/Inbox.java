@@ -186,6 +186,7 @@ final class Inbox {
     private void store(final EntrySlice entries) {
         log.put(entries);
         for (final Entry entry : entries) {
+            raft.onEntryBytes(entry.index(), entry.proposedBytes());
             changes.onEntry(entry);
         }
     }

@@ -109,8 +109,9 @@ abstract class Outbox implements RaftOutput {
             final long commitIndex,
             final long readRound) {
         final long maxBytes = Math.min(maxMessageBytes, status.config().maxInflightBytes());
-        final List<Entry> entries =
-                entryCount == 0 ? EntrySlice.EMPTY : log.read(prevIndex + 1, prevIndex + entryCount, maxBytes);
+        final List<Entry> entries = entryCount == 0
+                ? EntrySlice.EMPTY
+                : log.read(ids.fromCore(peerId), prevIndex + 1, prevIndex + entryCount, maxBytes);
         if (entries.isEmpty() && entryCount > 0) {
             return Taken.NOTHING;
         }

@@ -7,6 +7,7 @@ import io.balsa.consensus.RecoveredState;
 import io.balsa.consensus.Refusal;
 import io.balsa.consensus.membership.Membership;
 import io.balsa.consensus.progress.Progress;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -72,9 +73,10 @@ public final class RawNode {
         forwardsProposals = settings.forwardProposals;
         final MemberHistory history = new MemberHistory();
         history.put(appliedIndex, ids.fromCore(recovered.membership()));
-        log = new EntryLog(storage, raft.status(), history);
+        history.putTerm(appliedIndex, raft.status().termAt(appliedIndex));
+        log = new EntryLog(storage, raft.status(), history, ids);
         final ChangeReports changes =
-                Recovery.reportConfChanges(raft, log, ids, appliedIndex, settings.maxCommittedBytesPerReady);
+                Recovery.reportEntries(raft, log, ids, appliedIndex, settings.maxCommittedBytesPerReady);
         writes = new Writes(storage, raft.status());
         removals = new Removals(raft.status(), appliedIndex);
         deliveries = new Deliveries(changes, log, history, removals, ids, settings);
@@ -97,6 +99,7 @@ public final class RawNode {
         inbox.tick();
         removals.tick();
         output.offers.tick();
+        log.stored.tick();
     }
 
     /** Makes a leader send heartbeats now. */
@@ -277,6 +280,55 @@ public final class RawNode {
         changed().configure(config);
     }
 
+    /**
+     * Turns "group commit" on or off. With it, this leader commits an entry only if a majority has it, and also voters of two
+     * {@link #assignCommitGroup groups}, such as data centres. While only one group runs, nothing is committed until it is turned off.
+     *
+     * <p>If all voters are in one group, a majority is enough. If some have no group and the others share one, a commit needs all voters. The
+     * setting and the groups are neither stored nor sent, so set them on each node, after each start.
+     */
+    public void enableGroupCommit(final boolean isEnabled) {
+        changed().groupCommit(isEnabled);
+    }
+
+    /**
+     * Sets the group of a node for {@link #enableGroupCommit}. The node need not be a member yet. Snapshots and changes of the members keep
+     * the groups.
+     *
+     * @param group a positive number, or 0 for none
+     */
+    public void assignCommitGroup(final long nodeId, final int group) {
+        output.commitGroups.assign(nodeId, group);
+        changed();
+    }
+
+    /** Removes the groups of all nodes. */
+    public void clearCommitGroups() {
+        output.commitGroups.clear();
+        changed();
+    }
+
+    /**
+     * Returns whether group commit is on, and two groups have all committed entries. After it is turned on, that may take a while. Only a
+     * leader knows it, after it has committed an entry of its term, and has applied all changes of the members. Other nodes return false.
+     */
+    public boolean isGroupCommitConsistent() {
+        output.commitGroups.update();
+        return status().groupCommit() && status().unappliedMembershipIndex() == 0 && status().isCommittedInTwoZones();
+    }
+
+    /**
+     * Ends a fetch for which {@link Storage#tryEntries} has returned null. Without this call, the receiver of the entries waits forever. The
+     * node ignores a fetch that it no longer needs, for example after a change of the leader or a compaction.
+     *
+     * @param entries what {@link Storage#entries} returns for the fetch. If the load has failed, or the log no longer has that range, pass
+     *     an empty list. The node then asks again after its next tick, if it still needs the entries
+     */
+    public void onEntriesFetched(final EntryFetch fetch, final List<Entry> entries) {
+        log.stored.onFetched(fetch, entries);
+        changed();
+    }
+
     // ---- Work for the owner
 
     /** Returns whether {@link #ready} has work. */
@@ -329,6 +381,9 @@ public final class RawNode {
     private void close(final Ready ready, final boolean isApplied) {
         advancedNumber = ready.number();
         openReady = null;
+        if (isApplied && ready.snapshot() != null) {
+            deliveries.onSnapshotLoaded(ready.snapshot());
+        }
         if (!ready.committedEntries().isEmpty()) {
             deliveries.onAdvanced(ready.committedEntries(), isApplied);
             changed().onApplied(deliveries.appliedIndex());
@@ -404,12 +459,26 @@ public final class RawNode {
      * @param lastApplied the last entry that the data contains
      */
     public Snapshot createSnapshot(final Entry lastApplied, final byte[] data) {
-        return deliveries.createSnapshot(lastApplied, data);
+        return createSnapshot(lastApplied.index(), data);
+    }
+
+    /** Like {@link #createSnapshot(Entry, byte[])}, with the index of that entry. */
+    public Snapshot createSnapshot(final long appliedIndex, final byte[] data) {
+        // A follower may wait for this snapshot, so look at the storage again before the next tick.
+        changed();
+        return deliveries.createSnapshot(appliedIndex, data);
+    }
+
+    /** Returns the state of this node as an immutable value, to print, to compare, or to pass to another thread. */
+    public RawStatus statusCopy() {
+        output.commitGroups.update();
+        return RawStatus.of(status(), ids, deliveries.appliedIndex(), reads.pendingCount(), log.stored.openFetches());
     }
 
     /**
      * Returns the role, the indexes and the settings. The object always shows the current values. If the group has ids above 2<sup>31</sup> -
-     * 1, it shows aliases instead of ids. Use {@link #leaderId}, {@link #membership}, {@link #progress} and {@link #idOf} then.
+     * 1, it shows aliases instead of ids. Use {@link #statusCopy}, or {@link #leaderId}, {@link #membership}, {@link #progress} and
+     * {@link #idOf} then.
      */
     public RaftStatus status() {
         return raft.status();

@@ -35,6 +35,11 @@ final class Reads {
     private long startId;
     private long requestCount;
 
+    /** Returns the number of unconfirmed reads of this node and of its followers. */
+    int pendingCount() {
+        return own.size() + forwarded.size();
+    }
+
     // ---- Reads of this node
 
     boolean isFull() {

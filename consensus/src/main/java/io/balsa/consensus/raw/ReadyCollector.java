@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Collects the output of the core, over any number of drains, for the next {@link Ready}. */
 final class ReadyCollector extends Outbox {
+    final CommitGroups commitGroups;
     private final Raft raft;
     private final Deliveries deliveries;
     private final Removals removals;
@@ -32,12 +33,15 @@ final class ReadyCollector extends Outbox {
         super(journal, log, reads, maxMessageBytes);
         this.removals = removals;
         this.raft = raft;
+        commitGroups = new CommitGroups(raft, ids);
         this.deliveries = deliveries;
         this.storedCommitIndex = storedCommitIndex;
     }
 
     void collect() {
         raft.onCompacted(log.compactedIndex(deliveries.maxAppliedIndex()));
+        log.stored.forgetObsolete();
+        commitGroups.update();
         raft.drain(this);
     }
 

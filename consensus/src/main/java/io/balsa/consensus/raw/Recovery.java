@@ -59,12 +59,14 @@ final class Recovery {
         return terms;
     }
 
-    static ChangeReports reportConfChanges(
+    /** Reports the sizes of the unapplied entries, and their changes of the members, to the core. */
+    static ChangeReports reportEntries(
             final Raft raft, final EntryLog log, final Aliases ids, final long appliedIndex, final long batchBytes) {
         final ChangeReports changes = new ChangeReports(raft, ids);
         for (long index = appliedIndex; index < raft.lastIndex(); ) {
-            for (final Entry entry : log.readToApply(index + 1, raft.lastIndex(), batchBytes)) {
+            for (final Entry entry : log.readAtStart(index + 1, raft.lastIndex(), batchBytes)) {
                 index++;
+                raft.onEntryBytes(index, entry.proposedBytes());
                 changes.onEntry(entry);
             }
         }

@@ -47,6 +47,17 @@ public interface Storage {
      */
     List<Entry> entries(long fromIndex, long untilIndexExclusive, long maxBytes);
 
+    /**
+     * Like {@link #entries}, for a storage that must not block the node's thread. A running node reads entries only with this method. It
+     * calls {@link #entries} when it starts.
+     *
+     * <p>If the entries are not in memory, start to load them and return null. Later, pass the fetch and its entries to
+     * {@link RawNode#onEntriesFetched}. Meanwhile only their receiver waits, and the node does not ask for them again.
+     */
+    default @Nullable List<Entry> tryEntries(final EntryFetch fetch) {
+        return entries(fetch.fromIndex(), fetch.untilIndexExclusive(), fetch.maxBytes());
+    }
+
     /** Returns a snapshot with at least this index, for a follower. Returns null if there is none yet; the node asks again later. */
     @Nullable
     Snapshot snapshot(long minIndex);

@@ -198,14 +198,18 @@ class RaftRsTableTest {
         row("on_entries_fetched", group -> {
             group.arrives = message -> message.toId() != 3;
             group.write(3);
+            group.node(1).cold.isCold = fetch -> true;
             group.arrives = message -> true;
             group.tick(1);
+            group.node(1).endFetch(0);
+            group.settle();
             assertThat(group.node(3).appliedIndex).isEqualTo(4);
         });
     }
 
     private void addReports() {
         row("status", group -> {
+            assertThat(group.raw(2).statusCopy().appliedIndex()).isEqualTo(1);
             assertThat(group.raw(2).status().commitIndex()).isEqualTo(1);
             assertThat(group.raw(2).leaderId()).isEqualTo(1);
             assertThat(group.raw(2).membership()).isEqualTo(ThreeNodes.MEMBERS);
@@ -344,6 +348,19 @@ class RaftRsTableTest {
                     .containsExactly(3L, 3L, 3L);
             assertThat(group.raw(1).progress(9)).isEmpty();
             assertThat(group.raw(2).progress(3)).isEmpty();
+        });
+        row("pending_read_count", group -> {
+            group.raw(1).readIndex(A);
+            group.raw(1).propose(A);
+            assertThat(group.raw(1).statusCopy().pendingReads()).isEqualTo(1);
+            assertThat(group.raw(1).statusCopy().uncommittedBytes()).isEqualTo(17);
+        });
+        row("enable_group_commit", group -> {
+            group.raw(1).enableGroupCommit(true);
+            IntStream.rangeClosed(1, 3).forEach(id -> group.raw(1).assignCommitGroup(id, id));
+            assertThat(group.raw(1).isGroupCommitConsistent()).isTrue();
+            group.raw(1).clearCommitGroups();
+            assertThat(group.raw(1).isGroupCommitConsistent()).isFalse();
         });
         row("become_follower", group -> {
             group.raw(1).stepDown();

@@ -16,10 +16,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.function.ToLongFunction;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/** Five nodes with late writes, slow state machines, crashes within a write, and a network that loses, repeats and reorders messages. */
+/** Five nodes with late writes and fetches, slow state machines, crashes within a write, and a network that loses, repeats and reorders messages. */
 class RawNodeSimulationTest {
     @EndToEnd("consensus module")
     @Test
@@ -38,6 +39,7 @@ class RawNodeSimulationTest {
         private final List<TestNode> nodes = new ArrayList<>();
         private final List<Message> network = new ArrayList<>();
         private final List<Message> history = new ArrayList<>();
+        private final List<Runnable> loaded = new ArrayList<>();
         private final Map<Long, Long> hashByIndex = new HashMap<>();
         private final Map<Long, Long> leaderByTerm = new HashMap<>();
         private final int[] openReads = new int[6];
@@ -68,8 +70,52 @@ class RawNodeSimulationTest {
                 final TestNode node =
                         new TestNode(builder::build, Membership.ofVoters(ids.get(1), ids.get(2), ids.get(3)));
                 node.rejects = entry -> (entry.index() + seed) % 5 == 0;
+                final int coldShare = random.nextInt(4);
+                node.cold.isCold = fetch -> isCold(node, fetch, coldShare);
                 nodes.add(node);
             }
+        }
+
+        private boolean isCold(final TestNode node, final EntryFetch fetch, final int coldShare) {
+            assertThat(node.raw.statusCopy().openFetches())
+                    .as("open fetches when the node asks for %s", fetch)
+                    .noneMatch(open -> open.receiverId() == fetch.receiverId());
+            return random.nextInt(3) < coldShare;
+        }
+
+        /** Fetches end in any order, also after a restart. Some fail, and some read their entries long before they end. */
+        private void proceedFetches(final TestNode node, final boolean isLossy) {
+            while (!node.cold.open.isEmpty() && random.nextInt(3) == 0) {
+                final EntryFetch fetch = node.cold.open.remove(random.nextInt(node.cold.open.size()));
+                final List<Entry> entries = isLossy && random.nextInt(10) == 0 ? List.of() : node.cold.load(fetch);
+                loaded.add(() -> node.raw.onEntriesFetched(fetch, entries));
+            }
+            if (!loaded.isEmpty() && (!isLossy || random.nextInt(1 + 40 / loaded.size()) == 0)) {
+                loaded.remove(random.nextInt(loaded.size())).run();
+            }
+        }
+
+        /** Below the commit index, the count depends on what the node knew when an entry arrived. */
+        private static void checkUncommittedBytes(final TestNode node) {
+            final RawStatus status = node.raw.statusCopy();
+            if (node.unwritten.isEmpty() && status.persistedIndex() == status.lastIndex() && !node.raw.hasReady()) {
+                assertThat(status.uncommittedBytes())
+                        .isBetween(
+                                sumAfter(node, status.commitIndex(), Run::proposedBytes),
+                                sumAfter(node, status.appliedIndex(), Entry::sizeBytes));
+            }
+        }
+
+        /** A leader may have created the end of a joint membership itself. That is no proposal. */
+        private static long proposedBytes(final Entry entry) {
+            return entry.confChange() != null && entry.confChange().change().leavesJoint() ? 0 : entry.proposedBytes();
+        }
+
+        private static long sumAfter(final TestNode node, final long index, final ToLongFunction<Entry> size) {
+            final long fromIndex = Math.max(index + 1, node.storage.firstIndex());
+            return node.storage.entries(fromIndex, node.storage.lastIndex() + 1, Long.MAX_VALUE).stream()
+                    .mapToLong(size)
+                    .sum();
         }
 
         private TestNode nodeOf(final long id) {
@@ -140,6 +186,7 @@ class RawNodeSimulationTest {
                 node.apply(entry -> assertThat(hashByIndex.computeIfAbsent(entry.index(), i -> node.hash))
                         .isEqualTo(node.hash));
             }
+            proceedFetches(node, isLossy);
             if (!network.isEmpty()) {
                 deliver(network.remove(random.nextInt(network.size())), isLossy && random.nextInt(10) == 0);
             }
@@ -175,7 +222,7 @@ class RawNodeSimulationTest {
 
         private void disturb(final TestNode node) {
             final long peerId = ids.get(1 + random.nextInt(nodes.size()));
-            switch (random.nextInt(random.nextInt(10) == 0 ? 73 : 60)) {
+            switch (random.nextInt(random.nextInt(10) == 0 ? 77 : 60)) {
                 case 0, 1 -> node.raw.propose(bytesOf(random.nextLong()));
                 case 2 -> {
                     node.raw.readIndex(bytesOf(hashByIndex.size()));
@@ -200,6 +247,9 @@ class RawNodeSimulationTest {
                         node.raw.stepDown();
                     }
                 }
+                case 73 -> node.raw.enableGroupCommit(random.nextInt(4) == 0);
+                case 74 -> node.raw.assignCommitGroup(peerId, random.nextInt(3));
+                case 75, 76 -> checkUncommittedBytes(node);
                 default -> {}
             }
         }

@@ -65,6 +65,17 @@ final class TestGroup {
                 .orElse(0L);
     }
 
+    /** Makes a node the leader of a new term, without ticks. */
+    void elect(final long id) {
+        for (final TestNode node : nodes.values()) {
+            node.raw.stepDown();
+            node.raw.forgetLeader();
+        }
+        raw(id).campaign();
+        settle();
+        assertThat(leaderId()).isEqualTo(id);
+    }
+
     void write(final int count) {
         for (int i = 0; i < count; i++) {
             raw(leaderId()).propose(ThreeNodes.A);

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 final class TestNode {
     final RaftConfig config;
     final MemoryStorage storage;
+    final ColdStorage cold;
     final Queue<Ready> unwritten = new ArrayDeque<>();
     final Queue<Ready> unapplied = new ArrayDeque<>();
     private final Function<Storage, RawNode> factory;
@@ -37,6 +38,7 @@ final class TestNode {
     TestNode(final Function<Storage, RawNode> factory, final Membership firstMembers) {
         this.factory = factory;
         storage = new MemoryStorage(firstMembers);
+        cold = new ColdStorage(storage);
         restart();
         config = raw.status().config();
     }
@@ -53,7 +55,7 @@ final class TestNode {
     void restart() {
         unwritten.clear();
         unapplied.clear();
-        raw = factory.apply(storage);
+        raw = factory.apply(cold);
         members = storage.membership();
         appliedIndex = 0;
         hash = 0;
@@ -83,6 +85,11 @@ final class TestNode {
         raw.onPersisted(ready.number());
     }
 
+    void endFetch(final int position) {
+        final EntryFetch fetch = cold.open.remove(position);
+        raw.onEntriesFetched(fetch, cold.load(fetch));
+    }
+
     boolean mayApply() {
         final Ready next = unapplied.peek();
         return next != null && (next.snapshot() == null || !unwritten.contains(next));
@@ -106,9 +113,10 @@ final class TestNode {
 
     void compact() {
         if (appliedIndex > storage.appliedIndex()) {
-            storage.saveSnapshot(raw.createSnapshot(
-                    storage.entries(appliedIndex, appliedIndex + 1, 0).get(0),
-                    ByteBuffer.allocate(Long.BYTES).putLong(hash).array()));
+            final Snapshot snapshot = raw.createSnapshot(
+                    appliedIndex, ByteBuffer.allocate(Long.BYTES).putLong(hash).array());
+            assertThat(snapshot.term()).isEqualTo(storage.term(appliedIndex));
+            storage.saveSnapshot(snapshot);
             assertThat(storage.membership()).isEqualTo(members);
             storage.compact(appliedIndex);
         }
