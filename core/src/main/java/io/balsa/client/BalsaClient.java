@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
  * The client that most applications should use. It offers blocking calls from any number of threads, over one session.
  *
  * <p>A separate thread runs a {@link PipelinedClient}. Callers pass their requests to it through a bounded queue. The
- * commands of each caller are applied in the order in which that caller submitted them.
+ * commands of each caller are applied in the order in which that caller submitted them. Their futures complete and their handlers are
+ * called in that order too, whatever the result. Only a command that is not queued fails at once, for example if the client is closed.
  *
  * <p>Threading: any thread. Ownership: arrays passed to the client are copied before the call returns; returned arrays belong to the
  * caller.

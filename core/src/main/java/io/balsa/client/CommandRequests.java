@@ -3,6 +3,7 @@ package io.balsa.client;
 import io.balsa.client.request.OutstandingRequests;
 import io.balsa.client.request.RequestEncoder;
 import io.balsa.client.request.RequestWindow;
+import io.balsa.client.request.ResultOrder;
 import io.balsa.client.request.WaitReason;
 import io.balsa.codec.ClientFrame;
 import io.balsa.codec.CommandFrame;
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>If the leader changes, the client sends the unanswered commands again, in order and in the same session. So each one is applied
  * exactly once (Raft dissertation, section 6.3). A command is reported as not applied only if every node that received it rejected it.
+ * All results pass through a {@link ResultOrder}.
  *
  * <p>Threading: one owner. Ownership: offered buffers are borrowed and copied.
  */
@@ -34,7 +36,7 @@ final class CommandRequests {
     private static final UnsafeBuffer NOTHING = new UnsafeBuffer(new byte[0]);
 
     private final ClientConfig config;
-    private final ReplyHandler handler;
+    private final ResultOrder results;
     private final LeaderConnection leader;
     private final OutstandingRequests requests;
     private final RequestWindow window;
@@ -72,7 +74,7 @@ final class CommandRequests {
     CommandRequests(
             final ClientConfig config, final ReplyHandler handler, final LeaderConnection leader, final long nowNs) {
         this.config = config;
-        this.handler = handler;
+        results = new ResultOrder(handler);
         this.leader = leader;
         encoder = leader.wiring.encoder();
         reply = leader.wiring.scratch().commandReply;
@@ -82,9 +84,9 @@ final class CommandRequests {
         window = new RequestWindow(config.maxOutstanding());
     }
 
-    /** Returns the number of unanswered commands. */
+    /** Returns the number of commands whose result was not reported yet. */
     int size() {
-        return requests.size();
+        return (int) (requests.next() - results.next());
     }
 
     /**
@@ -130,7 +132,7 @@ final class CommandRequests {
             throw new CommandTooLargeException(length, leader.maxCommandBytes());
         }
         final int frameLength = CommandFrame.HEAD_LENGTH + length;
-        final int at = requests.claim(frameLength, mostAccepted);
+        final int at = size() < mostAccepted ? requests.claim(frameLength, mostAccepted) : OutstandingRequests.FULL;
         if (at == OutstandingRequests.FULL) {
             return PipelinedClient.WINDOW_FULL;
         }
@@ -164,7 +166,7 @@ final class CommandRequests {
         if (!isConnected()) {
             return size() == 0 ? null : WaitReason.LEADER;
         }
-        if (requests.sentCount() == size()) {
+        if (requests.sentCount() == requests.size()) {
             return null;
         }
         return isDeferred ? WaitReason.DEFERRED : window.whyUnsent(requests.sentCount());
@@ -195,6 +197,18 @@ final class CommandRequests {
         requests.trim();
     }
 
+    /** Reports the results that an exception of the handler has left behind. Call this before reading more answers. */
+    void reportHeld() {
+        results.reportHeld();
+    }
+
+    /** Fails all commands now, because no host has their group. */
+    void giveUpAll() {
+        while (requests.size() > 0) {
+            giveUp(requests.oldest(), ResponseStatus.UNKNOWN_GROUP);
+        }
+    }
+
     /**
      * Fails a command if its session is lost, if it is too large for a new leader, or if its deadline has passed.
      * Requests a session if there is none. Call this after reading the answers of the leader. Otherwise this method could request a session
@@ -210,7 +224,7 @@ final class CommandRequests {
         while (requests.size() > 0 && nowNs - requests.oldestDeadlineNs() >= 0) {
             giveUp(requests.oldest(), ResponseStatus.NOT_LEADER);
         }
-        while (config.isTimeoutSet() && leader.isUp() && window.holdsBack(size())) {
+        while (config.isTimeoutSet() && leader.isUp() && window.holdsBack(requests.size())) {
             final long late = requests.unsentDueBefore(nowNs + config.leastLeftNs());
             if (late == 0) {
                 break;
@@ -245,7 +259,7 @@ final class CommandRequests {
 
     /** Returns how long the client may wait before it must call {@link #poll} again. The result is at most {@code mostNs}. */
     long untilDueNs(final long mostNs) {
-        long dueNs = mostNs;
+        long dueNs = results.isDue() ? 0 : mostNs;
         if (requests.size() > 0) {
             dueNs = Math.min(dueNs, requests.oldestDeadlineNs() - nowNs);
         }
@@ -438,8 +452,11 @@ final class CommandRequests {
             final DirectBuffer buffer,
             final int offset,
             final int length) {
-        if (requests.onAnswered(sequence)) {
-            handler.onCommandReply(sequence, status, buffer, offset, length);
+        if (sequence == results.next()) {
+            requests.onAnswered(sequence);
+            results.report(status, buffer, offset, length);
+        } else if (results.tryHold(sequence, status, buffer, offset, length)) {
+            requests.onAnswered(sequence);
         }
     }
 }

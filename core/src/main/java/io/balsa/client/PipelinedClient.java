@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>After a change of the leader, the client sends unanswered commands again, in order and in the same session. So each one is applied
  * exactly once (Raft dissertation, section 6.3). Unanswered queries are simply repeated. Commands that are outstanding at the same time are
- * applied in the order of their sequence numbers.
+ * applied in the order of their sequence numbers, and the handler gets their results in that order.
  *
  * <p>The client sends all accepted requests at once, unless answers are long or a node tells it to send less.
  *
@@ -292,6 +292,11 @@ public final class PipelinedClient implements AutoCloseable {
         return mode == null ? commands.postponed(deadlineNs) : queries.postponed(mode, deadlineNs);
     }
 
+    /** See {@link CommandRequests#giveUpAll}. */
+    void giveUpCommands() {
+        commands.giveUpAll();
+    }
+
     /** Returns whether the client has a session, but no leader that could close it. */
     boolean isSessionUnreachable() {
         return commands.sessionId() != 0 && !leader.isUp();
@@ -411,6 +416,7 @@ public final class PipelinedClient implements AutoCloseable {
 
     private void work() {
         nowNs = clock.nanoTime();
+        commands.reportHeld();
         flush();
         leader.poll(nowNs);
         queries.poll(nowNs);

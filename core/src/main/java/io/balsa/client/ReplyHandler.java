@@ -6,6 +6,10 @@ import org.agrona.DirectBuffer;
  * Receives the result of each request of a {@link PipelinedClient}. It gets exactly one result for each accepted request, unless the client
  * is closed first. {@link BalsaClient#offerCommand} also accepts a handler; its Javadoc describes the differences.
  *
+ * <p>The results of commands arrive in the order of the commands, also across a change of the leader. That includes refusals, rejections and
+ * unknown outcomes: a result waits until all earlier commands have theirs, and therefore at most until they time out. The results of queries
+ * have no order, neither among themselves nor with those of commands.
+ *
  * <p>Threading: called by {@link PipelinedClient#poll()} on the thread that polls. The handler may offer requests and close the client, but
  * must not poll. Ownership: the buffer is borrowed until the method returns.
  */

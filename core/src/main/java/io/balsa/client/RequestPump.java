@@ -27,6 +27,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Commands and queries have separate queues. So a command that has to wait, for example for a session, does not delay queries. Local
  * queries have a third queue, because they need no leader.
  *
+ * <p>Commands end in the order of the queue. So a command that this class fails itself must wait for the results of all earlier ones.
+ *
  * <p>Threading: one thread calls {@link #run}, or {@link #step} repeatedly. Any thread calls {@link #submit}, {@link #submitAtOnce},
  * {@link #trySubmit} and {@link #close}. Every request is completed, even after the thread has ended.
  */
@@ -62,6 +64,9 @@ final class RequestPump implements Runnable, ReplyHandler {
     private volatile boolean hasQueries;
 
     private long dueNs;
+    /** Whether the next command has failed, and waits for the results of the earlier ones. It is offered again after them. */
+    private boolean isFailureWaiting;
+
     /**
      * The maps of unanswered commands and queries are created so large that they never grow. Growing could fail on a full heap, and the
      * pump would then lose track of a request that the client has already accepted. In a {@link GroupClient}, they start small,
@@ -87,6 +92,8 @@ final class RequestPump implements Runnable, ReplyHandler {
     private @Nullable Throwable failure;
 
     private volatile @Nullable ClientException end;
+    /** Whether the pump has failed its requests. A caller that still queues one must then fail it itself. */
+    private volatile boolean isAbandoned;
 
     /**
      * Creates the pump.
@@ -134,6 +141,9 @@ final class RequestPump implements Runnable, ReplyHandler {
 
     /** Queues a request. If the queue is full, waits for room until the request's deadline. Returns false if the deadline passes. */
     boolean submit(final Request request) throws InterruptedException {
+        if (failsAtOnce(request)) {
+            return true;
+        }
         final boolean taken = queueOf(request).offer(request, request.deadlineNs() - clock.nanoTime());
         onQueued();
         return taken;
@@ -141,8 +151,18 @@ final class RequestPump implements Runnable, ReplyHandler {
 
     /** Queues a request without waiting, even if the queue is full. Only for threads that must not wait. */
     void submitAtOnce(final Request request) {
-        queueOf(request).add(request);
-        onQueued();
+        if (!failsAtOnce(request)) {
+            queueOf(request).add(request);
+            onQueued();
+        }
+    }
+
+    private boolean failsAtOnce(final Request request) {
+        final ClientException reason = end;
+        if (reason != null) {
+            failUnsent(request, reason);
+        }
+        return reason != null;
     }
 
     /**
@@ -362,9 +382,29 @@ final class RequestPump implements Runnable, ReplyHandler {
         for (Request request = queue.peek();
                 request != null && request.deadlineNs() - lastDeadlineNs <= 0;
                 request = queue.peek()) {
+            if (!request.isQuery()) {
+                client.giveUpCommands();
+                failUnrepeated(returned, ResponseStatus.UNKNOWN_GROUP);
+                failUnrepeated(again, ResponseStatus.UNKNOWN_GROUP);
+            }
             request.fail(ResponseStatus.UNKNOWN_GROUP, new UnknownGroupException(String.valueOf(reason.getMessage())));
             queue.poll();
         }
+    }
+
+    /** Fails the commands of a lost session, instead of repeating them. */
+    private void failUnrepeated(final Deque<Request> requests, final ResponseStatus status) {
+        while (!requests.isEmpty()) {
+            requests.element().fail(status, refused(status));
+            requests.remove();
+        }
+    }
+
+    private ClientException refused(final ResponseStatus status) {
+        return status == ResponseStatus.UNKNOWN_GROUP
+                ? new UnknownGroupException(
+                        "no host has the group: groupId=" + config.groupId() + ". The command was not applied")
+                : new ClientException("command refused: status=" + status + "; it was not applied");
     }
 
     @Override
@@ -377,6 +417,10 @@ final class RequestPump implements Runnable, ReplyHandler {
         // The request stays in the map until the end of this method. So if the method throws an exception, the request
         // can still be completed later.
         final Request request = commands.get(sequence);
+        if (hasLostSession && status != ResponseStatus.SESSION_UNKNOWN) {
+            // In the next session, an earlier command would be applied and answered after this one.
+            failUnrepeated(returned, ResponseStatus.SESSION_UNKNOWN);
+        }
         switch (status) {
             case OK -> request.answer(buffer, offset, length);
             case SESSION_UNKNOWN -> {
@@ -410,7 +454,7 @@ final class RequestPump implements Runnable, ReplyHandler {
                                                 + " command may be partly applied; see the logs of the nodes"));
             case DISK_FULL -> request.fail(status, diskFull());
             case LEADER_LOST, SHUTTING_DOWN, WINDOW_EXCEEDED, CHANGE_REFUSED, CHANGE_DELAYED, TOO_OLD, UNKNOWN_GROUP ->
-                request.fail(status, new ClientException("command refused: status=" + status + "; it was not applied"));
+                request.fail(status, refused(status));
         }
         commands.remove(sequence);
         if (status != ResponseStatus.SESSION_UNKNOWN) {
@@ -482,7 +526,7 @@ final class RequestPump implements Runnable, ReplyHandler {
         final ClientException reason = end;
         if (reason == null) {
             client.wakeup();
-        } else {
+        } else if (isAbandoned) {
             failQueued(reason);
         }
     }
@@ -497,7 +541,7 @@ final class RequestPump implements Runnable, ReplyHandler {
             nextNs = earlier(nextNs, client.postponed(null, connectDeadlineNs));
         }
         final Request command = hasLostSession && !again.isEmpty() ? again.peek() : newCommands.peek();
-        nextNs = earlier(nextNs, command);
+        nextNs = isCommandHeld() ? nextNs : earlier(nextNs, command);
         return hasQueries ? earlier(earlier(nextNs, newQueries.peek()), newLocalQueries.peek()) : nextNs;
     }
 
@@ -510,13 +554,18 @@ final class RequestPump implements Runnable, ReplyHandler {
     }
 
     private void offerAll() {
-        if (!hasLostSession || offerAgain()) {
+        isFailureWaiting = isCommandHeld();
+        if (!isFailureWaiting && (!hasLostSession || offerAgain())) {
             offerAll(newCommands);
         }
         if (hasQueries) {
             offerAll(newQueries);
             offerAll(newLocalQueries);
         }
+    }
+
+    private boolean isCommandHeld() {
+        return isFailureWaiting && !commands.isEmpty();
     }
 
     /** Offers the commands of lost sessions. Returns whether none is left. */
@@ -550,12 +599,10 @@ final class RequestPump implements Runnable, ReplyHandler {
     /** Returns whether the request can leave the queue, because the client accepted it or it failed. */
     private boolean offer(final Request request) {
         if (clock.nanoTime() - deadlineNs(request) >= 0) {
-            request.fail(ResponseStatus.NOT_LEADER, notSent(request));
-            return true;
+            return tryFail(request, ResponseStatus.NOT_LEADER, notSent(request));
         }
         if (!request.isQuery() && client.isDiskFull()) {
-            request.fail(ResponseStatus.DISK_FULL, diskFull());
-            return true;
+            return tryFail(request, ResponseStatus.DISK_FULL, diskFull());
         }
         bytes.wrap(request.bytes(), 0, request.length());
         final ReadMode mode = request.mode();
@@ -565,14 +612,13 @@ final class RequestPump implements Runnable, ReplyHandler {
                     ? client.offerCommand(bytes, 0, bytes.capacity(), request.deadlineNs())
                     : client.offerQuery(bytes, 0, bytes.capacity(), mode, request.deadlineNs());
         } catch (final CommandTooLargeException e) {
-            request.fail(ResponseStatus.TOO_LARGE, e);
-            return true;
+            return tryFail(request, ResponseStatus.TOO_LARGE, e);
         } catch (final OutOfMemoryError e) {
-            request.fail(
+            return tryFail(
+                    request,
                     ResponseStatus.TOO_LARGE,
                     new ClientException("no memory for the request, so it was not sent: length=" + request.length()
                             + "; increase the heap of this process"));
-            return true;
         }
         if (sequence > 0) {
             (mode == null ? commands : queries).put(sequence, request);
@@ -580,11 +626,23 @@ final class RequestPump implements Runnable, ReplyHandler {
         return sequence > 0;
     }
 
+    /** Fails a request that the client has not accepted, unless earlier commands still lack their results. */
+    private boolean tryFail(final Request request, final ResponseStatus status, final ClientException reason) {
+        if (!request.isQuery() && !commands.isEmpty()) {
+            isFailureWaiting = true;
+            return false;
+        }
+        request.fail(status, reason);
+        return true;
+    }
+
     private void finish(final ClientException reason) {
         end = reason;
         CloseHelper.quietClose(client);
         connected.completeExceptionally(reason);
-        commands.forEachLong((sequence, request) -> {
+        returned.forEach(request -> failUnsent(request, reason));
+        for (final long sequence : commands.keySet().stream().sorted().toList()) {
+            final Request request = commands.get(sequence);
             if (client.isInDoubt(sequence)) {
                 request.fail(
                         ResponseStatus.OUTCOME_UNKNOWN,
@@ -593,10 +651,12 @@ final class RequestPump implements Runnable, ReplyHandler {
             } else {
                 failUnsent(request, reason);
             }
-        });
+        }
         queries.forEachLong((sequence, request) -> failUnsent(request, reason));
-        returned.forEach(request -> failUnsent(request, reason));
         again.forEach(request -> failUnsent(request, reason));
+        failQueued(reason);
+        isAbandoned = true;
+        // A caller may have queued a request before it could see the flag.
         failQueued(reason);
         ended.complete(true);
     }

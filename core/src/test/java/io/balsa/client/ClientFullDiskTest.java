@@ -87,7 +87,7 @@ class ClientFullDiskTest {
         leader.roomBytes = LONG.length() - 1;
         driver.command(LONG);
         driver.command("third");
-        driver.runUntil(() -> replies.commands.containsKey(2L));
+        driver.runUntil(() -> leader.refusedForSpace == 1);
 
         leader.answerNow();
         driver.runUntil(() -> replies.commands.size() == 3);

@@ -40,18 +40,21 @@ class RequestPumpTest {
     void shouldServeOtherCallersWhenTheHeapHasNoRoomForAResponse() {
         cluster.node(1).mute = true;
         final CompletableFuture<byte[]> large = client.commandAsync(FakeCluster.bytes("a"));
-        runUntil(() -> cluster.applied.size() == 1);
+        final CompletableFuture<byte[]> small = client.commandAsync(FakeCluster.bytes("b"));
+        runUntil(() -> cluster.applied.size() == 2);
 
         final long startNs = System.nanoTime();
         pump.onCommandReply(1, ResponseStatus.OK, new UnsafeBuffer(new byte[0]), 0, Integer.MAX_VALUE);
         // The JVM may have dumped its heap, which can take longer than a request's timeout.
         skippedNs = System.nanoTime() - startNs;
+        pump.onCommandReply(2, ResponseStatus.OK, new UnsafeBuffer(FakeCluster.bytes("applied b")), 0, 9);
         cluster.node(1).mute = false;
-        final CompletableFuture<byte[]> small = client.commandAsync(FakeCluster.bytes("b"));
-        runUntil(small::isDone);
+        final CompletableFuture<byte[]> later = client.queryAsync(FakeCluster.bytes("c"));
+        runUntil(later::isDone);
 
         assertThatThrownBy(large::join).hasCauseInstanceOf(ResponseLostException.class);
         assertThat(small.join()).isEqualTo(FakeCluster.bytes("applied b"));
+        assertThat(later).isCompleted();
     }
 
     @Test

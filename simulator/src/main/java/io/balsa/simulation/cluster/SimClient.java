@@ -40,6 +40,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: one thread.
  */
 public final class SimClient implements ReplyHandler, ClientProcess {
+    public static final String ORDER_OF_RESULTS = "results come in the order of commands";
+
     private static final long PING_MS = 100;
     /** Number of clients that can share a node. */
     private static final int MOST_CLIENTS = 5;
@@ -75,6 +77,7 @@ public final class SimClient implements ReplyHandler, ClientProcess {
     private @Nullable EventCheck events;
 
     private long leadersFound;
+    private long lastAnswered;
     private String readProblem = "";
     private boolean stopped;
     private boolean resting;
@@ -173,6 +176,7 @@ public final class SimClient implements ReplyHandler, ClientProcess {
 
     private void connect() {
         leadersFound = 0;
+        lastAnswered = 0;
         client = SteppedClients.pipelined(config(), this, clock, network.join(host(), program));
         program.run();
     }
@@ -296,6 +300,12 @@ public final class SimClient implements ReplyHandler, ClientProcess {
             final int offset,
             final int length) {
         final Operation operation = commands.remove(sequence);
+        if (sequence != ++lastAnswered) {
+            throw new SimViolation(
+                    ORDER_OF_RESULTS,
+                    "a result has overtaken that of an earlier command: sequence=" + sequence + ", expected="
+                            + lastAnswered + ", status=" + status + ", " + operation);
+        }
         effects.on(status);
         if (events != null
                 && switch (status) {

@@ -10,6 +10,7 @@ import io.balsa.simulation.SimRandom;
 import io.balsa.simulation.SimViolation;
 import io.balsa.simulation.cluster.ClientProcess;
 import io.balsa.simulation.cluster.GroupClientProcess;
+import io.balsa.simulation.cluster.SimClient;
 import io.balsa.simulation.cluster.SimCluster;
 import io.balsa.simulation.safety.History;
 import io.balsa.simulation.safety.Operation;
@@ -17,8 +18,10 @@ import io.balsa.simulation.safety.Operation.Kind;
 import io.balsa.simulation.settings.SimSettings;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
@@ -47,6 +50,9 @@ final class GroupCaller {
     private final int[] owners = new int[RangeMachine.REGISTERS];
     private final Set<Operation> outstanding = new HashSet<>();
     private final Set<Integer> unread = new TreeSet<>();
+    /** The id of the last write that has ended, by the client that has sent it. */
+    private final Map<BalsaClient, Long> lastEnded = new HashMap<>();
+
     private final GroupClientProcess process;
     private boolean isStopped;
     private String lastProblem = "none";
@@ -153,6 +159,9 @@ final class GroupCaller {
                         : client.commandAsync(request))
                 .whenComplete((response, problem) -> cluster.scheduler().after(0, () -> {
                     outstanding.remove(operation);
+                    if (kind != Kind.READ) {
+                        checkOrder(client, operation);
+                    }
                     if (problem == null) {
                         onAnswer(operation, groupId, new UnsafeBuffer(response));
                     } else {
@@ -160,6 +169,14 @@ final class GroupCaller {
                     }
                 }));
         process.life().run();
+    }
+
+    private void checkOrder(final BalsaClient client, final Operation operation) {
+        final Long before = lastEnded.put(client, operation.id());
+        if (before != null && before > operation.id()) {
+            throw new SimViolation(
+                    SimClient.ORDER_OF_RESULTS, "a write has ended after a later one: later=" + before + ", " + operation);
+        }
     }
 
     private void onAnswer(final Operation operation, final int groupId, final UnsafeBuffer response) {
