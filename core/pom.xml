@@ -354,6 +354,7 @@
             <include>io/balsa/statemachine/StateMachine.java</include>
             <include>io/balsa/statemachine/StateMemory.java</include>
             <include>io/balsa/statemachine/StateSnapshot.java</include>
+            <include>io/balsa/statemachine/Subscribers.java</include>
             <include>io/balsa/statemachine/TimedStateMachine.java</include>
             <include>io/balsa/statemachine/Timers.java</include>
             <include>io/balsa/statemachine/UnknownVersionException.java</include>

@@ -35,6 +35,20 @@ public interface CommittedCommand {
     }
 
     /**
+     * Rejects this command unless the command version that it needs is active. Let clients put that number into each command, and call this
+     * method first, from the first build on. An old build then rejects a command that it does not know, exactly as the new build does.
+     *
+     * @throws CommandRejectedException if {@code neededVersion} is higher than {@link #version}
+     */
+    default void requireVersion(final int neededVersion) {
+        if (neededVersion > version()) {
+            // The text is replicated state, so it must be the same in all releases.
+            throw new CommandRejectedException("the version of this command is not active: neededVersion=" + neededVersion
+                    + ", activeVersion=" + version() + "; repeat it when all nodes are upgraded");
+        }
+    }
+
+    /**
      * Returns the time at which the leader accepted the command, in milliseconds since 1970, UTC. It is the same on all nodes and never
      * decreases. It is 0 if the state machine is not a {@link TimedStateMachine}.
      */

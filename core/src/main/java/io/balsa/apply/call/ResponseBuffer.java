@@ -63,11 +63,19 @@ public final class ResponseBuffer implements ResponseWriter {
         }
     }
 
-    /** Replaces the response with a readable message. If the text is too long, the rest is cut off. */
+    /** Replaces the response with a readable message. If the text is too long, the rest is cut off. ASCII needs no allocation. */
     public void explain(final String text) {
-        final byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-        length = Math.min(bytes.length, capacity);
-        memory.putBytes(0, bytes, 0, length);
+        length = Math.min(text.length(), capacity);
+        for (int i = 0; i < length; i++) {
+            final char letter = text.charAt(i);
+            if (letter > Byte.MAX_VALUE) {
+                final byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+                length = Math.min(bytes.length, capacity);
+                memory.putBytes(0, bytes, 0, length);
+                return;
+            }
+            memory.putByte(i, (byte) letter);
+        }
     }
 
     /** Returns {@code RESPONSE_TOO_LARGE} if the response is too long to be sent, otherwise {@code OK}. */
