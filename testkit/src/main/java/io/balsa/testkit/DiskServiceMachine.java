@@ -117,7 +117,8 @@ class DiskServiceMachine extends ServiceMachine implements DiskStateMachine {
             }
             final ByteBuffer both = ByteBuffer.allocate(Long.BYTES + emptyImage.length + length);
             record.getBytes(offset, both.putLong(index).put(ownImage(hashAfterBatch())), length);
-            machine.writeBatch(index, new UnsafeBuffer(both.array()), 0, both.capacity());
+            machine.writeBatch(index, records().lend(both.array()), 0, both.capacity());
+            records().takeBack();
             return index;
         });
         writtenIndex = index;

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntFunction;
@@ -56,13 +57,14 @@ final class GroupTrial<K, C, Q, R> implements GroupService, AutoCloseable {
             final Service<C, Q, R> service,
             final Sharding<K, C, Q, R> sharding,
             final Simulated.Opener<HostParts> hosts,
-            final long seed) {
+            final long seed,
+            final Set<Misuse> provoked) {
         this.sharding = sharding;
         this.hosts = hosts;
         keys = List.copyOf(sharding.keys());
         routes = keys.stream().mapToInt(sharding::firstGroupOf).toArray();
         nextChildId = IntStream.of(routes).max().orElseThrow() + 1;
-        all = new Replicas<>(service, seed, true);
+        all = new Replicas<>(service, seed, true, provoked);
     }
 
     @Override

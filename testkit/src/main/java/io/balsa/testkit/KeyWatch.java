@@ -178,7 +178,7 @@ final class KeyWatch<K, C, Q, R> implements StateMachine {
             final String text = Replicas.text(failure);
             return new Answer(StandardCharsets.UTF_8.encode(text), text, Sharding.HERE);
         }
-        final R decoded = trial.sharding.codecs().results().decode(result);
+        final R decoded = group.replicas.decode(result);
         return new Answer(ByteBuffer.wrap(result), Replicas.text(decoded), trial.sharding.movedTo(decoded));
     }
 

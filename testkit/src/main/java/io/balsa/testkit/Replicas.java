@@ -30,6 +30,8 @@ final class Replicas<C, Q, R> implements AutoCloseable {
     private final long seed;
     private final RealFolders folders;
     private final boolean comparesAll;
+    private final Set<Misuse> provoked;
+    private final ThrownCommands thrown = new ThrownCommands(this);
     private final Map<Long, Applied> applied = new HashMap<>();
     /**
      * During an upgrade, two builds apply each command. {@link #applied} keeps the outcome from the build that applied the command first.
@@ -102,7 +104,8 @@ final class Replicas<C, Q, R> implements AutoCloseable {
     }
 
     /** @param comparesAll whether the states are compared after each command, to find the first difference */
-    Replicas(final Service<C, Q, R> service, final long seed, final boolean comparesAll) {
+    Replicas(final Service<C, Q, R> service, final long seed, final boolean comparesAll, final Set<Misuse> provoked) {
+        this.provoked = provoked;
         this.service = service.withCheckedRequests(text -> fail(text, null));
         this.seed = seed;
         folders = new RealFolders(seed);
@@ -119,6 +122,7 @@ final class Replicas<C, Q, R> implements AutoCloseable {
         seed = all.seed;
         folders = all.folders;
         comparesAll = all.comparesAll;
+        provoked = all.provoked;
         model = all.model;
     }
 
@@ -135,8 +139,29 @@ final class Replicas<C, Q, R> implements AutoCloseable {
     void expect(final long index, final C command, final boolean isForModel) {
         chosen.put(index, command);
         if (!isForModel) {
-            hiddenFromModel.add(index);
+            hideFromModel(index);
         }
+    }
+
+    void hideFromModel(final long index) {
+        hiddenFromModel.add(index);
+    }
+
+    Set<Misuse> provoked() {
+        return provoked;
+    }
+
+    ThrownCommands thrown() {
+        return thrown;
+    }
+
+    boolean comparesAll() {
+        return comparesAll;
+    }
+
+    /** Returns whether a replica has applied the command at an index. */
+    boolean isApplied(final long index) {
+        return applied.containsKey(index);
     }
 
     /** Returns the {@link ServiceMachine#ownImage} of each checkpoint and of a part, by index. */
@@ -279,11 +304,10 @@ final class Replicas<C, Q, R> implements AutoCloseable {
             failure = e;
         }
         final boolean isExpected = failure == null
-                ? result.failure == null
-                        && Objects.deepEquals(
-                                expected, service.codecs().results().decode(result.result))
+                ? result.failure == null && Objects.deepEquals(expected, decode(result.result))
                 : result.failure != null;
         if (!isExpected) {
+            thrown.blameSuspect();
             throw fail(
                     "the result differs from the model's result: " + textAt(index) + line(result) + "\n  model: "
                             + (failure == null ? text(expected) : text(failure)),
@@ -301,10 +325,28 @@ final class Replicas<C, Q, R> implements AutoCloseable {
         return text(service.codecs().queries().decode(query));
     }
 
+    /** Decodes an answer. If the codec cannot, the run fails. */
+    R decode(final byte[] result) {
+        try {
+            return service.codecs().results().decode(result);
+        } catch (final Exception e) {
+            throw fail("decoding an answer throws " + e + ": " + text(result), e);
+        }
+    }
+
+    /** Returns an answer as text, even if the codec cannot decode it. */
+    String resultText(final byte[] result) {
+        try {
+            return text(service.codecs().results().decode(result));
+        } catch (final Exception e) {
+            return text(result);
+        }
+    }
+
     private String line(final Applied result) {
         return "\n  node " + result.nodeId + (result.isPrevious ? ", previous build: " : ": ")
                 + (result.failure == null
-                        ? text(service.codecs().results().decode(result.result))
+                        ? resultText(result.result)
                         : text(result.failure))
                 + (result.hash == 0 ? "" : ", state hash " + Long.toHexString(result.hash))
                 + (result.events == 0 ? "" : ", event hash " + Long.toHexString(result.events))

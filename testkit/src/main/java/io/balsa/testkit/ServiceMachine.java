@@ -6,7 +6,6 @@ import io.balsa.disk.StorageException;
 import io.balsa.snapshot.SnapshotSink;
 import io.balsa.snapshot.SnapshotSource;
 import io.balsa.statemachine.ApplyException;
-import io.balsa.statemachine.CommandRejectedException;
 import io.balsa.statemachine.CommittedCommand;
 import io.balsa.statemachine.DiskStateMachine;
 import io.balsa.statemachine.Events;
@@ -19,10 +18,12 @@ import io.balsa.statemachine.StateSnapshot;
 import io.balsa.statemachine.TimedStateMachine;
 import io.balsa.statemachine.Timers;
 import io.balsa.testkit.Replicas.Applied;
+import io.balsa.testkit.ThrownCommands.Sight;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import org.agrona.DirectBuffer;
@@ -59,20 +60,25 @@ class ServiceMachine implements SessionStateMachine {
      * notified of expired timers. Otherwise, timers that start other timers would add entries forever, and the logs could not be compared.
      */
     private static final int MOST_IDLE_TIMERS = 50;
+    /** Number of commands between two calls of {@link StateMachine#canTake}. */
+    private static final int ADMISSION_EVERY = 16;
 
     private final int nodeId;
     private final boolean isPrevious;
     private final StateMachine registers;
     private final StateMachine machine;
-    /** Receives the commands and queries for {@link #machine}. */
-    private final StateMachine requests;
+    private final LendingCalls provoking;
+    /** For commands. Even nodes provoke nothing, so any three nodes differ if the service misuses memory. */
+    private final LendingCalls calls;
+    /** Null if the service never sees a buffer. */
+    private final @Nullable QueryCheck queries;
 
     private final @Nullable SessionStateMachine sessions;
     private final Replicas<?, ?, ?> replicas;
     private final @Nullable KeyWatch<?, ?, ?, ?> keys;
     private final SentEvents events = new SentEvents();
     private final ChangedTimers timers = new ChangedTimers();
-    private final Response response = new Response();
+    private @Nullable Loan snapshotLoan;
     private long appliedIndex;
     private long snapshotIndex;
     private long idleTimers;
@@ -89,7 +95,12 @@ class ServiceMachine implements SessionStateMachine {
         this.machine = machine;
         this.replicas = replicas;
         keys = registers instanceof KeyWatch<?, ?, ?, ?> watch ? watch : null;
-        requests = isPrevious ? machine : CheckedAnswers.of(machine, text -> replicas.fail(text, null));
+        final StateMachine requests = isPrevious ? machine : CheckedAnswers.of(machine, text -> replicas.fail(text, null));
+        final boolean seesBuffers = !(requests instanceof CheckedAnswers);
+        provoking = new LendingCalls(requests, replicas.provoked(), nodeId, replicas);
+        final LendingCalls sparing = new LendingCalls(requests, Set.of(), nodeId, replicas);
+        calls = seesBuffers && nodeId % 2 == 0 ? sparing : provoking;
+        queries = seesBuffers ? new QueryCheck(provoking, sparing, replicas) : null;
         sessions = machine instanceof SessionStateMachine aware ? aware : null;
     }
 
@@ -161,10 +172,17 @@ class ServiceMachine implements SessionStateMachine {
      */
     private void tell(final String what, final long id, final Runnable call) {
         replicas.check();
+        final long before = replicas.comparesAll() ? hash() + events.hash() + timers.hash() : 0;
         try {
             call.run();
         } catch (final Throwable e) {
-            throw replicas.fail(what + " throws " + e + ": id=" + id, e);
+            final boolean hasChanged = replicas.comparesAll()
+                    && e instanceof Exception
+                    && hash() + events.hash() + timers.hash() != before;
+            throw replicas.fail(
+                    what + " throws " + e + (hasChanged ? " after it has changed the state" : "") + ": id=" + id
+                            + "\nan exception undoes nothing, and no client learns of it; handle this case without one",
+                    e);
         }
     }
 
@@ -181,6 +199,9 @@ class ServiceMachine implements SessionStateMachine {
         if (keys != null) {
             keys.beforeCommand(command, this);
         }
+        if (nodeId == 1 && command.index() % ADMISSION_EVERY == 0) {
+            askAdmission(command.index());
+        }
         final Applied applied = applyToService(command);
         replicas.onApplied(command, applied);
         if (keys != null) {
@@ -193,34 +214,59 @@ class ServiceMachine implements SessionStateMachine {
         registers.apply(command, response);
     }
 
+    /** Only a leader is asked, so the call must leave no trace. */
+    private void askAdmission(final long index) {
+        final long before = hash();
+        provoking.canTake(machine, replicas.bytesAt(index));
+        final long after = hash();
+        if (after != before && after == hash()) {
+            throw replicas.fail("canTake has changed the state: " + replicas.textAt(index), null);
+        }
+    }
+
     private Applied applyToService(final CommittedCommand entry) {
         final long index = entry.index();
-        final ServiceCommand command = new ServiceCommand(entry, replicas.bytesAt(index), this);
-        final boolean isCompared = replicas.isCompared(index);
-        final long before = isCompared ? hash() : 0;
-        final long allBefore = before + events.hash() + timers.hash();
+        final ServiceCommand command = new ServiceCommand(entry, this, replicas);
+        final byte[] bytes = replicas.bytesAt(index);
+        final Sight before = replicas.comparesAll() || replicas.thrown().needsSight(index) ? sight() : null;
+        final long eventsBefore = events.hash();
+        final long timersBefore = timers.hash();
+        final long allBefore = (before == null ? 0 : before.hash()) + eventsBefore + timersBefore;
         Exception failure = null;
         byte[] result = {};
         try {
-            response.length(0);
-            requests.apply(command, response);
-            result = response.toArray();
-        } catch (final CommandRejectedException e) {
-            if (isCompared && hash() != before) {
-                throw replicas.fail(
-                        "a rejected command has changed the state: " + replicas.textAt(index)
-                                + "\nvalidate a command before you change the state",
-                        e);
-            }
-            failure = e;
+            result = calls.apply(command, bytes);
         } catch (final ApplyException | Error e) {
             throw replicas.fail("a command stops the node with " + e + ": " + replicas.textAt(index), e);
         } catch (final Exception e) {
             failure = e;
+            replicas.thrown().onThrown(index, e, !replicas.isApplied(index), before, this::sight);
+            if (events.hash() != eventsBefore || timers.hash() != timersBefore || command.hasSplit()) {
+                final String other = events.hash() != eventsBefore ? "sent an event" : "changed a timer";
+                throw replicas.thrown().fail(index, e, command.hasSplit() ? "split the group" : other);
+            }
         }
-        final long hash = isCompared ? hash() : 0;
+        if (command.isTooNew()) {
+            replicas.hideFromModel(index);
+        }
+        final long hash = replicas.isCompared(index) ? hash() : 0;
         return new Applied(
                 nodeId, isPrevious, snapshotIndex, failure, result, allBefore, hash, events.hash(), timers.hash());
+    }
+
+    /** A state machine without a hash shows its state in a snapshot, but it need not support two at a time. */
+    private Sight sight() {
+        final long hash = hash();
+        if (hash != 0 || machine instanceof DiskStateMachine || (snapshotLoan != null && snapshotLoan.isOpen())) {
+            return new Sight(hash, 0);
+        }
+        try {
+            final byte[] image = StateImage.of(sinkLoan().of(Objects.requireNonNull(machine.beginSnapshot())));
+            return new Sight(0, StateHash.mix(StateHash.SEED, new UnsafeBuffer(image), 0, image.length));
+        } catch (final Exception e) {
+            // The next snapshot of the node reports this.
+            return new Sight(0, 0);
+        }
     }
 
     /** Called when the state shows all effects of the last command. */
@@ -239,7 +285,12 @@ class ServiceMachine implements SessionStateMachine {
     }
 
     final StateSnapshot withHead(final StateSnapshot part) {
-        return keys == null ? part : new Parts(keys.beginSnapshot(), partHead(), part);
+        return keys == null ? part : new Parts(keys.beginSnapshot(), partHead(), sinkLoan().of(part));
+    }
+
+    private Loan sinkLoan() {
+        return new Loan(
+                "SnapshotSink", "a sink serves one snapshot; write to the one that StateSnapshot.write gets", replicas);
     }
 
     private UnsafeBuffer partHead() {
@@ -265,9 +316,11 @@ class ServiceMachine implements SessionStateMachine {
 
     /** Passes a query to the service, and returns its response. */
     final byte[] answer(final byte[] query) {
-        response.length(0);
-        requests.query(new UnsafeBuffer(query), 0, query.length, response);
-        return response.toArray();
+        return provoking.query(query);
+    }
+
+    final LentBytes records() {
+        return provoking.records;
     }
 
     @Override
@@ -287,10 +340,10 @@ class ServiceMachine implements SessionStateMachine {
 
     private void queryService(final byte[] query) {
         final long before = hash();
-        try {
-            answer(query);
-        } catch (final Exception e) {
-            // Not a failure of the run: a real node would send the error to the client and continue.
+        if (queries == null) {
+            QueryCheck.ask(provoking, query);
+        } else {
+            queries.check(query);
         }
         if (hash() != before) {
             throw replicas.fail("a query has changed the state: " + replicas.queryText(query), null);
@@ -314,15 +367,16 @@ class ServiceMachine implements SessionStateMachine {
         if (state == null) {
             throw replicas.fail("the state machine has no snapshots; implement beginSnapshot and loadSnapshot", null);
         }
-        return new Parts(Objects.requireNonNull(registers.beginSnapshot()), head, state);
+        snapshotLoan = sinkLoan();
+        return new Parts(Objects.requireNonNull(registers.beginSnapshot()), head, snapshotLoan.of(state));
     }
 
     @Override
     public void loadSnapshot(final SnapshotSource source) {
         final UnsafeBuffer head = loadOwnImage(source);
         final boolean isOfPrevious = head.getLong(BUILD_OFFSET) == PREVIOUS_BUILD;
-        try {
-            machine.loadSnapshot(source);
+        try (Loan loan = new Loan("SnapshotSource", "read the whole state before loadSnapshot returns", replicas)) {
+            machine.loadSnapshot(loan.of(source));
         } catch (final StorageException e) {
             throw e;
         } catch (final Exception e) {

@@ -6,6 +6,7 @@ import io.balsa.statemachine.CommandRejectedException;
 import io.balsa.statemachine.DiskStateMachine;
 import io.balsa.statemachine.StateMachine;
 import io.balsa.statemachine.TimedStateMachine;
+import io.balsa.typed.Codec;
 import io.balsa.typed.Codecs;
 import io.balsa.typed.TypedStateMachine;
 import java.io.IOException;
@@ -15,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -45,7 +47,10 @@ import org.jspecify.annotations.Nullable;
  *   <li>the nodes differ after a command: in its result, its events, its timers, or the {@link StateMachine#stateHash}
  *   <li>a state differs after a snapshot was saved and loaded
  *   <li>a command, a query or an answer of a typed state machine changes when it is encoded and decoded
- *   <li>a rejected command or a query changes the state
+ *   <li>a query or {@link StateMachine#canTake} changes the state
+ *   <li>a command is rejected or throws, and leaves a change of the state, a changed timer, an event or a split
+ *   <li>the state machine uses something borrowed after its call: a command, a query, a response, a record, or the source or sink of a snapshot
+ *   <li>an answer has unwritten bytes
  *   <li>a command stops a node, or the state machine throws an exception for a timer, a snapshot, or the start or end of a session
  *   <li>a result differs from the result of the {@link #model}
  *   <li>no command has a result, because all are rejected or throw an exception
@@ -65,6 +70,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Simulated<C, Q, R> {
     static final int USUAL_RUNS = 20;
+    private static final Set<Misuse> ALL_MISUSES = Set.of(Misuse.values());
     /** This field keeps the logger alive. Otherwise the garbage collector could remove it, and a new logger would have the default level. */
     private static final Logger NODE_EVENTS = Logger.getLogger("io.balsa");
 
@@ -76,7 +82,11 @@ public final class Simulated<C, Q, R> {
     private final Service<C, Q, R> service;
     private final int runs;
     /** Creates the run of a seed on hosts; null for a cluster of nodes. */
-    private final @Nullable BiFunction<Service<C, Q, R>, Long, GroupTrial<?, C, Q, R>> hosts;
+    private final @Nullable Hosts<C, Q, R> hosts;
+
+    private interface Hosts<C, Q, R> {
+        GroupTrial<?, C, Q, R> create(Service<C, Q, R> service, long seed, Set<Misuse> provoked);
+    }
 
     private Simulated(final Service<C, Q, R> service, final int runs) {
         this(service, runs, null);
@@ -85,7 +95,7 @@ public final class Simulated<C, Q, R> {
     private Simulated(
             final Service<C, Q, R> service,
             final int runs,
-            final @Nullable BiFunction<Service<C, Q, R>, Long, GroupTrial<?, C, Q, R>> hosts) {
+            final @Nullable Hosts<C, Q, R> hosts) {
         this.service = service;
         this.runs = runs;
         this.hosts = hosts;
@@ -106,7 +116,16 @@ public final class Simulated<C, Q, R> {
     }
 
     /**
-     * Returns a cluster of a state machine that works with buffers.
+     * Returns a cluster of a state machine that works with buffers. Commands, queries and results are arrays of bytes.
+     *
+     * @param machines creates a new state machine for each start of a node. If the node crashes, only a machine on disk is closed
+     */
+    public static Commands<byte[], byte[], byte[]> clusterOnBuffers(final Supplier<? extends StateMachine> machines) {
+        return cluster(machines, new Codecs<>(Codec.BYTES, Codec.BYTES, Codec.BYTES));
+    }
+
+    /**
+     * Like {@link #clusterOnBuffers}, with objects as commands, queries and results, which a model and a report can use.
      *
      * @param machines creates a new state machine for each start of a node. If the node crashes, only a machine on disk is closed
      * @param codecs converts commands, queries and results into bytes; {@link Codecs#neededVersion} is not used
@@ -177,7 +196,7 @@ public final class Simulated<C, Q, R> {
                 anyKey.andThen(sharding::read),
                 null);
         return new Simulated<>(
-                service, USUAL_RUNS, (chosen, seed) -> new GroupTrial<>(chosen, sharding, processes, seed));
+                service, USUAL_RUNS, (chosen, seed, provoked) -> new GroupTrial<>(chosen, sharding, processes, seed, provoked));
     }
 
     /** Opens what the state machines of one host share. */
@@ -330,12 +349,16 @@ public final class Simulated<C, Q, R> {
     }
 
     private @Nullable AssertionError execute(final ServiceRun run, final boolean comparesAll) {
+        return execute(run, comparesAll, ALL_MISUSES);
+    }
+
+    private @Nullable AssertionError execute(final ServiceRun run, final boolean comparesAll, final Set<Misuse> provoked) {
         if (hosts != null) {
-            try (GroupTrial<?, C, Q, R> trial = hosts.apply(service, run.seed())) {
+            try (GroupTrial<?, C, Q, R> trial = hosts.create(service, run.seed(), provoked)) {
                 return verdict(trial.all, run.executeGroups(trial));
             }
         }
-        try (Replicas<C, Q, R> replicas = new Replicas<>(service, run.seed(), comparesAll)) {
+        try (Replicas<C, Q, R> replicas = new Replicas<>(service, run.seed(), comparesAll, provoked)) {
             return verdict(replicas, run.execute(replicas::newMachine));
         }
     }
@@ -356,10 +379,10 @@ public final class Simulated<C, Q, R> {
         return other != null && other.getClass() == problem.getClass();
     }
 
-    /** Repeats the run, to find the first command after which the replicas differ. */
+    /** Repeats the run, to find the first command after which the replicas differ, and a misuse of borrowed memory. */
     private AssertionError report(final ServiceRun run, final AssertionError found) {
         final AssertionError exact = execute(run, true);
-        final AssertionError problem = exact == null ? found : exact;
+        final AssertionError problem = MisuseSearch.explain(exact == null ? found : exact, provoked -> execute(run, true, provoked));
         final List<String> lines = new ArrayList<>();
         lines.add(problem.getMessage());
         if (problem.getClass() != AssertionError.class) {
@@ -389,7 +412,7 @@ public final class Simulated<C, Q, R> {
                 .resolve("simulated")
                 .resolve(name.replace('$', '.') + "-" + run.seed() + ".html")
                 .toAbsolutePath();
-        try (Replicas<C, Q, R> replicas = new Replicas<>(service, run.seed(), true)) {
+        try (Replicas<C, Q, R> replicas = new Replicas<>(service, run.seed(), true, ALL_MISUSES)) {
             run.writePage(
                     page,
                     name + ", seed " + run.seed(),

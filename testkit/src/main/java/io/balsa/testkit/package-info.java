@@ -13,6 +13,17 @@
  *   SentEvents       the events that it sends to clients
  *   ChangedTimers    the timers that it starts and stops
  *   Replicas         compares the results of all nodes
+ *   ThrownCommands   checks that a command which throws leaves no change
+ * </pre>
+ *
+ * <p>Some nodes reuse and overwrite the memory that they lend to the state machine, and the others never do. So a kept buffer makes them differ.
+ *
+ * <pre>
+ *   Misuse           the mistakes with borrowed memory
+ *   LendingCalls     makes the calls, with memory from LentBytes and LentResponses
+ *   Loan             fails the run if a borrowed object is used after its call
+ *   QueryCheck       asks one replica in both ways
+ *   MisuseSearch     repeats a failed run, to name the mistake
  * </pre>
  *
  * <p>For a service with several groups, four hosts run the same checks for each group, while groups split and move.

@@ -65,6 +65,21 @@ class DiskServiceTest {
     }
 
     @Test
+    @Thorough
+    void shouldNameAKeptRecord() {
+        assertThatThrownBy(() -> cluster(() -> new Stored() {
+                            @Override
+                            public void writeBatch(
+                                    final long index, final DirectBuffer record, final int offset, final int length) {
+                                super.writeBatch(index, record, offset, length);
+                                records.put(index, Objects.requireNonNull(record.byteArray()));
+                            }
+                        })
+                        .replay(1))
+                .hasMessageStartingWith("the state machine has kept the borrowed buffer of a record");
+    }
+
+    @Test
     void shouldRejectAnUpgradeFromMemoryToDisk() {
         assertThatThrownBy(() -> cluster(Stored::new).upgradedFrom(Counters::new))
                 .hasMessageContaining("test each build alone");
@@ -76,7 +91,7 @@ class DiskServiceTest {
 
     /** Counters in one file, which is written only now and then. */
     private class Stored extends Counters implements DiskStateMachine {
-        private final TreeMap<Long, byte[]> records = new TreeMap<>();
+        final TreeMap<Long, byte[]> records = new TreeMap<>();
         private @Nullable Path folder;
 
         @Override

@@ -9,8 +9,6 @@ import io.balsa.statemachine.CommandRejectedException;
 import io.balsa.testing.EndToEnd;
 import io.balsa.testing.Slow;
 import io.balsa.testing.Thorough;
-import io.balsa.typed.Codec;
-import io.balsa.typed.Codecs;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -58,7 +56,7 @@ class SimulatedTest {
     @Slow
     @Test
     void shouldAcceptAStateMachineThatWorksWithBuffers() {
-        Simulated.cluster(KvStateMachine::new, new Codecs<>(Codec.BYTES, Codec.BYTES, Codec.BYTES))
+        Simulated.clusterOnBuffers(KvStateMachine::new)
                 .commands(random -> new byte[random.nextInt(9)])
                 .runs(1)
                 .check();
