@@ -42,6 +42,12 @@ class PeersCommandTest {
     }
 
     @Test
+    void shouldMeasureEachSystemWithAndWithoutAFeed() throws IOException {
+        assertThat(plan("peers --feed").systems()).containsExactly("balsa+feed", "balsa", "aeron+feed", "aeron");
+        assertThat(plan("peers --feed --with balsa").systems()).containsExactly("balsa+feed", "balsa");
+    }
+
+    @Test
     void shouldRunTheProfileOfGroups() throws IOException {
         assertThat(plan("--profile groups --profiles ../profiles --rounds 1"))
                 .isEqualTo(plan("peers --rounds 1 --groups 1,100,10000"));

@@ -8,6 +8,7 @@ import io.balsa.bench.peers.PeerRounds;
 import io.balsa.bench.peers.PeersDirectory;
 import io.balsa.bench.peers.PeersPlan;
 import io.balsa.bench.peers.balsa.BalsaSystem;
+import io.balsa.bench.peers.system.Feed;
 import io.balsa.bench.peers.system.PeerSystem;
 import io.balsa.bench.peers.system.StoreLoad;
 import io.balsa.bench.peers.system.StoreSystem;
@@ -57,6 +58,10 @@ final class AdapterTest {
         return systems().stream().map(PeerSystem::name).filter("jraft"::equals).map(name -> name + "@100");
     }
 
+    static Stream<String> feeds() {
+        return systems().get(0).name().equals("aeron") ? Stream.of("aeron+feed", "balsa+feed") : Stream.of();
+    }
+
     static Stream<String> largeStates() {
         return systems().stream().map(PeerSystem::name).filter(PeerModules.LARGE_STATE::equals);
     }
@@ -91,6 +96,16 @@ final class AdapterTest {
 
         assertThat(trial.loads()).extracting(LoadFigures::failure).containsOnlyNulls();
         assertThat(trial.loads()).allMatch(figures -> figures.nodeMicrosPerCommand() >= 0);
+    }
+
+    /** A trial fails unless each command has its answer and its event, both in order. */
+    @ParameterizedTest(allowZeroInvocations = true)
+    @MethodSource("feeds")
+    void shouldDeliverAnEventForEachCommand(final String name) throws Exception {
+        final PeerTrial trial = measure(name, List.of(CLOSED, PeerLoad.open(100, 16)));
+
+        assertThat(trial.title()).endsWith("with a feed");
+        assertThat(trial.loads()).extracting(LoadFigures::failure).containsOnlyNulls();
     }
 
     /** The groups of a process share pools of threads. If a full pool drops a task, its group never answers again. */
@@ -159,7 +174,8 @@ final class AdapterTest {
     }
 
     private PeerTrial run(final String system, final List<PeerLoad> loads) throws Exception {
-        final PeersPlan plan = new PeersPlan(List.of(system), true, 3, 2, 1, loads, 1, 1, 1, 0, Hosts.NONE, Map.of());
+        final int clients = system.endsWith(Feed.VARIANT) ? 1 : 2;
+        final PeersPlan plan = new PeersPlan(List.of(system), true, 3, clients, 1, loads, 1, 1, 1, 0, Hosts.NONE, Map.of());
         final PeersDirectory directory = PeersDirectory.create(folder, Instant.now(), system);
         final Progress progress = new Progress(System.out, false, System::nanoTime, 0).silent();
         final List<ProcessHandle> started = new ArrayList<>();

@@ -57,6 +57,7 @@ public final class ClosedLoop implements LoadGenerator, CommandPort.AnswerHandle
             port.poll(this, Math.min(MAX_WAIT_NS, window.drainUntilNs() - nowNs));
             nowNs = clock.nanoTime();
         }
+        port.awaitEvents(this);
         return new LoadResult(
                 sentInWindow,
                 answeredInWindow,
@@ -92,6 +93,15 @@ public final class ClosedLoop implements LoadGenerator, CommandPort.AnswerHandle
             }
         }
         return nowNs;
+    }
+
+    @Override
+    public void onEvent(final long tag) {
+        final long dueNs = sendTimes.dueNs(tag);
+        if (dueNs >= window.measureFromNs()) {
+            final long nowNs = clock.nanoTime();
+            latencies.recordLastKind(nowNs, nowNs - dueNs);
+        }
     }
 
     @Override

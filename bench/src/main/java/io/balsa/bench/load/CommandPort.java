@@ -44,6 +44,19 @@ public interface CommandPort {
         return 0;
     }
 
+    /** Delivers the events that are still on their way at the end of a load. */
+    default void awaitEvents(final AnswerHandler handler) {}
+
+    /** Returns how many events the subscribers have received in this load. */
+    default long receivedEvents() {
+        return 0;
+    }
+
+    /** Returns how many events the cluster has discarded in this load, before a subscriber got them. */
+    default long missedEvents() {
+        return 0;
+    }
+
     /** Wakes a waiting {@link #poll}. Threading: any thread. */
     void wakeup();
 
@@ -56,5 +69,8 @@ public interface CommandPort {
          * @param failure null if the command was committed, applied and answered as expected
          */
         void onAnswer(long tag, @Nullable String failure);
+
+        /** Reports that a subscriber has received an event of the command with this tag. The last of the {@link #kinds} stands for events. */
+        default void onEvent(final long tag) {}
     }
 }

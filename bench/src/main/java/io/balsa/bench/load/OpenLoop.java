@@ -76,6 +76,7 @@ public class OpenLoop implements LoadGenerator, CommandPort.AnswerHandler {
             await(blocked ? MAX_WAIT_NS : waitNs(clock.nanoTime()));
             nowNs = clock.nanoTime();
         }
+        port.awaitEvents(this);
         final long unsent = skipUnsent();
         final long withheld = bound > 0 ? unsent : 0;
         return new LoadResult(
@@ -148,6 +149,15 @@ public class OpenLoop implements LoadGenerator, CommandPort.AnswerHandler {
     private long waitNs(final long nowNs) {
         final long untilNs = isMoreToSend() ? nextDueNs : window.drainUntilNs();
         return Math.max(0, Math.min(MAX_WAIT_NS, untilNs - nowNs));
+    }
+
+    @Override
+    public void onEvent(final long tag) {
+        final long dueNs = sendTimes.dueNs(tag);
+        if (dueNs >= window.measureFromNs()) {
+            final long nowNs = clock.nanoTime();
+            response.recordLastKind(nowNs, nowNs - dueNs);
+        }
     }
 
     @Override

@@ -17,6 +17,7 @@ final class SendTimes {
     private final long[] sentNs = new long[CAPACITY];
     private final long[] dueNs = new long[CAPACITY];
     private int outstanding;
+    private long newestTag;
 
     SendTimes() {
         Arrays.fill(sentNs, FREE);
@@ -31,11 +32,12 @@ final class SendTimes {
         sentNs[(int) tag & MASK] = nowNs;
         dueNs[(int) tag & MASK] = commandDueNs;
         outstanding++;
+        newestTag = tag;
     }
 
-    /** Returns the time at which a command was due. The command must be outstanding, or be the command that was removed last. */
+    /** Returns the time at which a command was due. If the ring no longer has the command, returns the oldest time that it has. */
     long dueNs(final long tag) {
-        return dueNs[(int) tag & MASK];
+        return dueNs[(int) Math.max(tag, newestTag - MASK) & MASK];
     }
 
     /** Removes a command and returns the time at which it was sent. */

@@ -5,6 +5,7 @@ import io.balsa.bench.profile.BenchSettings;
 import io.balsa.bench.workload.Operation;
 import io.balsa.bench.workload.Workload;
 import io.balsa.client.ClientConfig;
+import io.balsa.client.EventHandler;
 import io.balsa.client.PipelinedClient;
 import io.balsa.client.ReplyHandler;
 import io.balsa.client.ResponseStatus;
@@ -16,20 +17,31 @@ import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.concurrent.locks.LockSupport;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Sends the operations of a {@link Workload} with the public client. Several clients take turns, each with its own session. On hosts with many
- * groups, the clients are spread over the groups, and each group has at least one.
+ * groups, the clients are spread over the groups, and each group has at least one. Subscribers are further clients on the same thread.
  *
  * <p>Threading: see {@link CommandPort}. Allocates nothing in steady state, as long as the clients accept each request at once.
  */
 public final class WorkloadPort implements CommandPort, AutoCloseable {
+    /** Name of the kind under which the latencies of events are reported. */
+    public static final String EVENTS = "events";
+
     private static final long POLL_NS = 10_000_000;
     /** A thread can block on one client only. While several clients expect answers, it polls them with this pause. */
     private static final long PAUSE_NS = 20_000;
+
+    /** After a load, the subscribers wait until no event has come for this time, but at most for the second one. */
+    private static final long QUIET_NS = 100_000_000;
+
+    private static final long LAST_EVENTS_NS = 2_000_000_000;
+    /** With subscribers, the numbers of each further load generator start at another multiple of this. */
+    private static final long GENERATOR_NUMBERS = 1L << 40;
 
     private static final int OUTSTANDING = 1 << 16;
     private static final int RETAINED_BYTES = 64 << 20;
@@ -42,10 +54,17 @@ public final class WorkloadPort implements CommandPort, AutoCloseable {
     private final Workload workload;
     private final List<String> kinds;
     private final RandomGenerator random;
+    private final ClientConfig.Builder config;
+    private final int groups;
     private final Client[] clients;
+    /** Only the port that has prepared the state has subscribers. */
+    private Client[] subscribers = {};
+
     private final ArrayDeque<Call> unused = new ArrayDeque<>();
     private AnswerHandler handler = (tag, failure) -> {};
     private long nextNumber;
+    /** The number of the operation with the tag 0. */
+    private long firstNumber;
     /** Counts the calls of {@link #begin}. A late answer to an earlier load is not reported. */
     private int load;
 
@@ -54,6 +73,8 @@ public final class WorkloadPort implements CommandPort, AutoCloseable {
     private long requests;
     private long requestBytes;
     private long rejected;
+    private long receivedEvents;
+    private long missedEvents;
     private long allPolledNs = System.nanoTime();
     private volatile Client awaited;
     private volatile boolean isWoken;
@@ -83,6 +104,10 @@ public final class WorkloadPort implements CommandPort, AutoCloseable {
             final int groups,
             final long seed) {
         this.workload = workload;
+        this.config = config;
+        this.groups = groups;
+        // A subscriber also gets the events of other generators, and must not take them for its own.
+        nextNumber = workload.subscribers() == 0 ? 0 : (1 + (seed & 0xffff)) * GENERATOR_NUMBERS;
         kinds = List.copyOf(workload.kinds());
         random = new SplittableRandom(seed);
         final int shares = Math.min(MOST_SHARES, Integer.highestOneBit(count));
@@ -96,11 +121,15 @@ public final class WorkloadPort implements CommandPort, AutoCloseable {
 
     /** Waits for the sessions, and starts another load on them. Its tags start at 0 again. */
     public void begin() {
+        // First, so that a late event does not reach the earlier load.
+        firstNumber = nextNumber;
         awaitConnected(CONNECT_TIMEOUT);
         load++;
         requests = 0;
         requestBytes = 0;
         rejected = 0;
+        receivedEvents = 0;
+        missedEvents = 0;
     }
 
     /**
@@ -115,8 +144,8 @@ public final class WorkloadPort implements CommandPort, AutoCloseable {
             if (System.nanoTime() - startNs > timeout.toNanos()) {
                 throw new IllegalStateException(
                         "timed out waiting for a session with the cluster: seconds=" + timeout.toSeconds()
-                                + ", clients=" + clients.length + ", withoutSession=" + missing
-                                + (missing < clients.length
+                                + ", clients=" + (clients.length + subscribers.length) + ", withoutSession=" + missing
+                                + (missing < clients.length + subscribers.length
                                         ? "; use fewer clients, or raise the nodes' limits of connections and sessions"
                                         : ""));
             }
@@ -125,7 +154,7 @@ public final class WorkloadPort implements CommandPort, AutoCloseable {
     }
 
     /**
-     * Builds the initial state of the workload. Call this once for each cluster.
+     * Builds the initial state of the workload, and starts its subscribers. Call this once for each cluster.
      *
      * @param tick called often, to show progress
      * @throws IllegalStateException if a request fails
@@ -150,6 +179,29 @@ public final class WorkloadPort implements CommandPort, AutoCloseable {
             }
             poll(check, POLL_NS);
             tick.run();
+        }
+        subscribe(check, tick);
+    }
+
+    private void subscribe(final AnswerHandler check, final Runnable tick) {
+        nextNumber = 0;
+        subscribers = new Client[workload.subscribers()];
+        Arrays.setAll(subscribers, i -> new Client(
+                (groups == 0 ? config : config.group(i % groups))
+                        .maxOutstanding(PREPARING_OUTSTANDING)
+                        .retainedBytes(RETAINED_BYTES / MOST_SHARES)
+                        .events(new Subscription())
+                        .build(),
+                PREPARING_OUTSTANDING));
+        for (int i = 0; i < subscribers.length; i++) {
+            awaitConnected(CONNECT_TIMEOUT);
+            final Call call = start(subscribers[i], i, i);
+            workload.subscribe(call);
+            call.checkSent();
+            while (subscribers[i].calls > 0) {
+                poll(check, POLL_NS);
+                tick.run();
+            }
         }
     }
 
@@ -188,15 +240,15 @@ public final class WorkloadPort implements CommandPort, AutoCloseable {
             throw new IllegalStateException("the load was stopped");
         }
         handler = answers;
-        if (clients.length == 1) {
+        if (clients.length == 1 && subscribers.length == 0) {
             clients[0].poll(maxWaitNs);
             return;
         }
         // An idle client needs a poll now and then, to keep its connection.
         final boolean includesIdle = System.nanoTime() - allPolledNs > 10 * POLL_NS;
         allPolledNs = includesIdle ? System.nanoTime() : allPolledNs;
-        int busy = 0;
-        int answered = 0;
+        int busy = subscribers.length == 0 ? 0 : 1 + subscribers.length;
+        int answered = pollSubscribers();
         for (final Client client : clients) {
             if (includesIdle || client.calls > 0 || !client.isReady()) {
                 busy++;
@@ -214,10 +266,37 @@ public final class WorkloadPort implements CommandPort, AutoCloseable {
         isWoken = false;
     }
 
+    /** Returns the number of answers and events. */
+    private int pollSubscribers() {
+        final long before = receivedEvents;
+        int answered = 0;
+        for (final Client subscriber : subscribers) {
+            answered += subscriber.poll(0);
+        }
+        return answered + (int) (receivedEvents - before);
+    }
+
+    @Override
+    public void awaitEvents(final AnswerHandler answers) {
+        final long startNs = System.nanoTime();
+        long lastNs = startNs;
+        for (long nowNs = startNs;
+                subscribers.length > 0 && nowNs - lastNs < QUIET_NS && nowNs - startNs < LAST_EVENTS_NS;
+                nowNs = System.nanoTime()) {
+            final long before = receivedEvents;
+            poll(answers, POLL_NS);
+            lastNs = receivedEvents == before ? lastNs : System.nanoTime();
+        }
+    }
+
     /** Polls each client, and returns how many have no session. */
     private int pollAll() {
+        return pollAll(clients) + pollAll(subscribers);
+    }
+
+    private static int pollAll(final Client[] some) {
         int missing = 0;
-        for (final Client client : clients) {
+        for (final Client client : some) {
             client.poll(0);
             missing += client.session.isConnected() ? 0 : 1;
         }
@@ -232,7 +311,19 @@ public final class WorkloadPort implements CommandPort, AutoCloseable {
 
     @Override
     public List<String> kinds() {
-        return kinds;
+        return workload.subscribers() == 0
+                ? kinds
+                : Stream.concat(kinds.stream(), Stream.of(EVENTS)).toList();
+    }
+
+    @Override
+    public long receivedEvents() {
+        return receivedEvents;
+    }
+
+    @Override
+    public long missedEvents() {
+        return missedEvents;
     }
 
     @Override
@@ -252,8 +343,28 @@ public final class WorkloadPort implements CommandPort, AutoCloseable {
 
     @Override
     public void close() {
-        for (final Client client : clients) {
-            client.session.close();
+        Stream.concat(Stream.of(clients), Stream.of(subscribers)).forEach(client -> client.session.close());
+    }
+
+    /** Counts the events of a subscriber, and reports those that an operation of this load has caused. */
+    private final class Subscription implements EventHandler {
+        @Override
+        public void onEvent(final long eventNumber, final DirectBuffer buffer, final int offset, final int length) {
+            receivedEvents++;
+            final long number = workload.onEvent(buffer, offset, length);
+            if (number >= firstNumber && number < nextNumber) {
+                handler.onEvent(number - firstNumber);
+            }
+        }
+
+        @Override
+        public void onEventsMissed(final long firstMissed, final long lastMissed) {
+            missedEvents += lastMissed - firstMissed + 1;
+        }
+
+        @Override
+        public void onSessionLost() {
+            throw new IllegalStateException("a subscriber has lost its session; use fewer clients, or raise session.max");
         }
     }
 

@@ -59,6 +59,11 @@ public final class Workloads {
                             + workload.clients() + "; it needs at least one client and one kind of operation,"
                             + " and each kind needs its own name of letters, digits, '_' and '-'");
         }
+        if (workload.subscribers() < 0 || (workload.subscribers() > 0 && kinds.contains(WorkloadPort.EVENTS))) {
+            throw new IllegalArgumentException("the workload is invalid: class=" + name + ", subscribers="
+                    + workload.subscribers() + ", kinds=" + kinds + "; use 0 or more subscribers, and leave the name "
+                    + WorkloadPort.EVENTS + " to them");
+        }
         return workload;
     }
 }

@@ -4,6 +4,7 @@ import io.balsa.bench.cluster.ClusterEvent;
 import io.balsa.bench.cluster.Topology;
 import io.balsa.bench.jmh.PathOrder;
 import io.balsa.bench.load.Outcomes;
+import io.balsa.bench.load.WorkloadPort;
 import io.balsa.bench.probe.MachineProbe;
 import io.balsa.bench.profile.BenchSetting;
 import io.balsa.bench.result.ClusterRecord;
@@ -112,6 +113,10 @@ final class RunTables {
                                                         latency.maxNs())
                                                 .map(ns -> latency.count() == 0 ? NONE : Format.ms(ns)))
                                 .toArray(String[]::new)));
+                final Outcomes outcomes = load.outcomes();
+                if (outcomes != null && outcomes.hasEvents()) {
+                    table.remarkRow(outcomes.eventsText(), Validity.label(run, load.name()), WorkloadPort.EVENTS);
+                }
             }
         }
         return table;

@@ -1,5 +1,6 @@
 package io.balsa.bench.report;
 
+import io.balsa.bench.load.Outcomes;
 import io.balsa.bench.result.LoadRecord;
 import io.balsa.bench.result.RunDirectory;
 import io.balsa.bench.result.RunRecord;
@@ -90,6 +91,10 @@ public final class ShortAnswer {
                                         ? "none"
                                         : "p50 " + Format.time(latency.p50Ns()) + ", p99 "
                                                 + Format.time(latency.p99Ns()))));
+                final Outcomes outcomes = load.outcomes();
+                if (outcomes != null && outcomes.hasEvents()) {
+                    lines.set(lines.size() - 1, lines.getLast() + "; " + outcomes.eventsText());
+                }
             }
         }
         return lines;

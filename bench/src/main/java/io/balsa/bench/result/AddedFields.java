@@ -59,6 +59,9 @@ final class AddedFields {
         }
         putNull(load, "arrivalSeed");
         putNull(load, "outcomes");
+        if (load.get("outcomes") instanceof ObjectNode outcomes) {
+            List.of("receivedEvents", "missedEvents").forEach(field -> outcomes.putIfAbsent(field, load.numberNode(0)));
+        }
         load.putIfAbsent("aboveCapacity", load.booleanNode(false));
         load.withObjectProperty("waitsNs");
         if (!load.has("events")) {

@@ -129,7 +129,9 @@ public final class LocalSender implements LoadSender {
                     new Outcomes(
                             running.completed() + result.unanswered(),
                             ports.stream().mapToLong(CommandPort::rejected).sum(),
-                            failed),
+                            failed,
+                            ports.stream().mapToLong(CommandPort::receivedEvents).sum(),
+                            ports.stream().mapToLong(CommandPort::missedEvents).sum()),
                     usedNs,
                     ports.get(0).meanRequestBytes(),
                     histogramsOf(load, result),

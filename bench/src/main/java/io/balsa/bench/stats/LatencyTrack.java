@@ -139,6 +139,13 @@ public final class LatencyTrack {
         }
     }
 
+    /** Records a latency only for the last kind of {@link #splitBy}, and not in the total. */
+    public void recordLastKind(final long nowNs, final long latencyNs) {
+        if (byKind.length > 0) {
+            byKind[byKind.length - 1].record(nowNs, latencyNs);
+        }
+    }
+
     /** Adds the latencies of another track of the same phase. Neither may belong to a {@link LatencyLog}. */
     public void add(final LatencyTrack other) {
         total.add(other.total);

@@ -12,7 +12,10 @@ public interface Operation {
     /** The {@link #kind} of a preparation. */
     int PREPARATION = -1;
 
-    /** Returns the number of this operation. Preparations and other operations are counted separately, from 0. */
+    /**
+     * Returns the number of this operation. Preparations, subscriptions and other operations are counted separately, from 0. If a workload has
+     * subscribers, each further load generator counts from another high number.
+     */
     long number();
 
     /** Returns the kind that {@link Workload#next} has returned for this operation, or {@link #PREPARATION}. */

@@ -45,7 +45,7 @@ public interface Workload {
         return false;
     }
 
-    /** Returns how many further clients only receive events, each with its own session. */
+    /** Returns how many further clients only receive events, each with its own session. Their latencies are reported as the kind {@code events}. */
     default int subscribers() {
         return 0;
     }

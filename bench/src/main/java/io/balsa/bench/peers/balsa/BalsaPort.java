@@ -4,6 +4,7 @@ import io.balsa.bench.peers.system.PeerClient;
 import io.balsa.bench.peers.system.PeerSetup;
 import io.balsa.bench.peers.system.Requests;
 import io.balsa.client.ClientConfig;
+import io.balsa.client.EventHandler;
 import io.balsa.client.PipelinedClient;
 import io.balsa.client.ReplyHandler;
 import io.balsa.client.ResponseStatus;
@@ -35,9 +36,14 @@ public final class BalsaPort implements PeerClient, ReplyHandler {
 
     /** Connects to the leader. */
     public BalsaPort(final PeerSetup setup, final int commandBytes, final Requests requests) {
+        this(setup, commandBytes, requests, false);
+    }
+
+    /** @param isSubscriber whether events are reported as answers, too */
+    BalsaPort(final PeerSetup setup, final int commandBytes, final Requests requests, final boolean isSubscriber) {
         this.requests = requests;
         client = new PipelinedClient(
-                ClientConfig.builder()
+                (isSubscriber ? ClientConfig.builder().events(new Subscription()) : ClientConfig.builder())
                         .members(setup.addresses(BalsaSystem.CLIENT_PORT))
                         .clusterId(BalsaSystem.CLUSTER_ID)
                         .requestTimeout(PeerSetup.CONNECT_TIMEOUT)
@@ -118,5 +124,22 @@ public final class BalsaPort implements PeerClient, ReplyHandler {
     @Override
     public void close() {
         client.close();
+    }
+
+    private final class Subscription implements EventHandler {
+        @Override
+        public void onEvent(final long number, final DirectBuffer buffer, final int offset, final int length) {
+            handler.onAnswer(buffer.getLong(offset), null);
+        }
+
+        @Override
+        public void onEventsMissed(final long firstNumber, final long lastNumber) {
+            handler.onAnswer(0, "events were missed: first=" + firstNumber + ", last=" + lastNumber);
+        }
+
+        @Override
+        public void onSessionLost() {
+            handler.onAnswer(0, "the subscriber has lost its session");
+        }
     }
 }

@@ -1,5 +1,6 @@
 package io.balsa.bench.peers.balsa;
 
+import io.balsa.bench.peers.system.Feed;
 import io.balsa.bench.peers.system.PeerClient;
 import io.balsa.bench.peers.system.PeerSetup;
 import io.balsa.bench.peers.system.PeerSystem;
@@ -43,6 +44,20 @@ public class BalsaSystem implements PeerSystem {
         return setup.groups() > 0
                 ? new GroupsPort(setup, commandBytes, tag -> (int) (tag % machines))
                 : new BalsaPort(setup, commandBytes, new CountingMachine.Commands(commandBytes));
+    }
+
+    @Override
+    public PeerSystem variant(final String variant) {
+        if (!variant.equals(Feed.VARIANT)) {
+            return PeerSystem.super.variant(variant);
+        }
+        final PeerSystem nodes = new BalsaSystem() {
+            @Override
+            public List<String> nodeCommand(final PeerSetup setup, final int node) {
+                return setup.java(FeedMachine.class, node);
+            }
+        };
+        return new Feed(nodes, (setup, bytes) -> new BalsaPort(setup, bytes, new CountingMachine.Commands(bytes), true));
     }
 
     /** Another build of Balsa. Its jar comes first on the class path of its nodes and its client. */

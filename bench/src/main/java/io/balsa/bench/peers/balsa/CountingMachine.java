@@ -14,7 +14,10 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /** Counts commands, and answers with the first 8 bytes of the command, followed by the count. */
-final class CountingMachine implements StateMachine {
+class CountingMachine implements StateMachine {
+    /** The session that a {@link FeedMachine} sends its events to. */
+    long subscriberId;
+
     private final long callNs;
     private long count;
 
@@ -42,14 +45,15 @@ final class CountingMachine implements StateMachine {
 
     @Override
     public StateSnapshot beginSnapshot() {
-        return new Count(count);
+        return new Count(count, subscriberId);
     }
 
     @Override
     public void loadSnapshot(final SnapshotSource source) {
-        final UnsafeBuffer bytes = new UnsafeBuffer(new byte[Long.BYTES]);
-        source.read(bytes, 0, Long.BYTES);
+        final UnsafeBuffer bytes = new UnsafeBuffer(new byte[2 * Long.BYTES]);
+        source.read(bytes, 0, bytes.capacity());
         count = bytes.getLong(0);
+        subscriberId = bytes.getLong(Long.BYTES);
     }
 
     @Override
@@ -75,12 +79,13 @@ final class CountingMachine implements StateMachine {
         }
     }
 
-    private record Count(long value) implements StateSnapshot {
+    private record Count(long value, long subscriberId) implements StateSnapshot {
         @Override
         public boolean write(final SnapshotSink sink) throws IOException {
-            final UnsafeBuffer bytes = new UnsafeBuffer(new byte[Long.BYTES]);
+            final UnsafeBuffer bytes = new UnsafeBuffer(new byte[2 * Long.BYTES]);
             bytes.putLong(0, value);
-            sink.write(bytes, 0, Long.BYTES);
+            bytes.putLong(Long.BYTES, subscriberId);
+            sink.write(bytes, 0, bytes.capacity());
             return false;
         }
 

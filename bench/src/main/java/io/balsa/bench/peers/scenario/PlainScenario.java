@@ -26,6 +26,11 @@ final class PlainScenario extends Scenario {
 
     @Override
     PeersPlan plan(final CommonOptions options, final PeerModules modules) throws IOException {
+        final List<PeerLoad> loads = loads(options);
+        return options.plan(options.plainSystems(modules), loads);
+    }
+
+    static List<PeerLoad> loads(final CommonOptions options) {
         final List<PeerLoad> loads = new ArrayList<>();
         for (final int size : options.bytes) {
             options.outstanding.stream()
@@ -34,6 +39,6 @@ final class PlainScenario extends Scenario {
             options.rates.stream().filter(rate -> rate > 0).forEach(rate -> loads.add(PeerLoad.open(rate, size)));
         }
         options.check(!loads.isEmpty(), "--outstanding, --rates: give at least one load");
-        return options.plan(options.plainSystems(modules), loads);
+        return loads;
     }
 }

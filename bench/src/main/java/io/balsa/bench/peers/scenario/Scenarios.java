@@ -27,6 +27,9 @@ public final class Scenarios {
     private GreedyScenario greedy;
 
     @Mixin
+    private FeedScenario feed;
+
+    @Mixin
     private EtcdApiScenario etcdApi;
 
     @Mixin
@@ -45,7 +48,7 @@ public final class Scenarios {
     private LargeStateScenario largeState;
 
     private List<Scenario> all() {
-        return List.of(failover, recovery, cold, greedy, etcdApi, ycsb, ranges, groups, placement, largeState);
+        return List.of(failover, recovery, cold, greedy, feed, etcdApi, ycsb, ranges, groups, placement, largeState);
     }
 
     private Scenario chosen() {

@@ -3,6 +3,8 @@ package io.balsa.bench.report.peers;
 import io.balsa.bench.peers.PeersPlan;
 import io.balsa.bench.peers.PeersRecord;
 import io.balsa.bench.peers.balsa.PlacementSystem;
+import io.balsa.bench.peers.system.Contender;
+import io.balsa.bench.peers.system.Feed;
 import io.balsa.bench.peers.system.StoreLoad;
 import io.balsa.bench.peers.trial.PeerLoad;
 import io.balsa.compare.environment.Environment;
@@ -121,6 +123,9 @@ public final class HeadlineTable {
         }
         if (run.plan().loads().stream().anyMatch(PeerLoad::hasGreedyClient)) {
             return "--greedy";
+        }
+        if (Contender.of(run.plan().balsa()).variant().equals(Feed.VARIANT)) {
+            return "--feed";
         }
         if (run.plan().hasRanges()) {
             return "--ranges";

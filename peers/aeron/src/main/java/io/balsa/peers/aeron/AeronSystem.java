@@ -3,6 +3,7 @@ package io.balsa.peers.aeron;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
+import io.balsa.bench.peers.system.Feed;
 import io.balsa.bench.peers.system.PeerClient;
 import io.balsa.bench.peers.system.PeerSetup;
 import io.balsa.bench.peers.system.PeerSystem;
@@ -69,6 +70,12 @@ public final class AeronSystem implements PeerSystem {
     @Override
     public String title() {
         return "Aeron Cluster " + ConsensusModule.class.getPackage().getImplementationVersion();
+    }
+
+    /** An event is a message on the egress of the subscriber, like any answer. */
+    @Override
+    public PeerSystem variant(final String variant) {
+        return variant.equals(Feed.VARIANT) ? new Feed(this, this::connect) : PeerSystem.super.variant(variant);
     }
 
     @Override
