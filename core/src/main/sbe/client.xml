@@ -76,7 +76,7 @@
             <type name="schemaId" primitiveType="uint16"/>
             <type name="version" primitiveType="uint16"/>
         </composite>
-        <type name="WaitTotals" primitiveType="int64" length="11" description="Nanoseconds for each WaitReason of a node, in its order"/>
+        <type name="WaitTotals" primitiveType="int64" length="12" description="Nanoseconds for each WaitReason of a node, in its order; older releases have fewer"/>
         <type name="TimeCounts" primitiveType="int64" length="20"
               description="How often something took at most 10, 20, 50, 100 us, and so on up to 10 s; the last number counts longer times"/>
         <composite name="text" description="UTF-8 text with its length in bytes">
@@ -129,6 +129,8 @@
                description="Origin of the node's log, 0 if unknown. With another origin, sessions are lost. Missing in the first release"/>
         <field name="hasGroups" id="9" type="uint8" description="1 for a RaftHost, 0 for a RaftNode; older releases end the block before this field"/>
         <field name="takesTimeouts" id="11" type="uint8" description="1 if the client may send Timeout; older releases end the block before this field"/>
+        <field name="streamsEvents" id="12" type="uint8"
+               description="1 if the node sends events without a request for each answer; older releases end the block before this field"/>
         <data name="leaderAddress" id="6" type="text" description="Client address of the leader, host:port; may be empty"/>
         <data name="memberAddresses" id="8" type="text"
               description="Client addresses of the other members, id=host:port,id=host:port; may be empty. Older releases end the message before it"/>
@@ -281,7 +283,8 @@
 
     <sbe:message name="ReceiveEvents" id="18"
                  description="Requests the events that the state machine sends to a session. Answered by Reply as soon as there are any; its
-                              body is an EventBatch. A newer request for the session replaces this one">
+                              body is an EventBatch. A request that repeats the correlation id acknowledges events, and allows further
+                              answers. A request with another id replaces this one">
         <field name="correlationId" id="1" type="int64" description="Chosen by the client, repeated in the answer"/>
         <field name="sessionId" id="2" type="int64"/>
         <field name="afterNumber" id="3" type="int64" description="Number of the last event that the client has, 0 for none"/>

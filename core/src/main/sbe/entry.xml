@@ -81,4 +81,10 @@
         <field name="index" id="1" type="int64" description="Index of the command that splits the group"/>
         <field name="refused" id="2" type="uint8" description="1 if the split is refused, 0 if the hosts store the child"/>
     </sbe:message>
+    <sbe:message name="EventsReleaseEntry" id="10" description="Payload of an EVENTS_RELEASE entry">
+        <group name="queues" id="1" dimensionType="groupSizeEncoding">
+            <field name="sessionId" id="2" type="int64"/>
+            <field name="firstNumber" id="3" type="int64" description="The events of the session with lower numbers are released"/>
+        </group>
+    </sbe:message>
 </sbe:messageSchema>

@@ -9,7 +9,7 @@
   is in the header of all later messages, and no node sends a message that only a newer version has. Hello, Welcome and Refused
   have the same layout in all versions, so nodes of any two versions can at least report why they cannot communicate.
 
-  This release supports only version 11.
+  This release supports versions 11 and 12. They have the same messages. A node that uses 12 can apply EVENTS_RELEASE entries.
 
   A message can gain fields at the end of its block. The receiver skips the fields that it does not know.
 
@@ -17,7 +17,7 @@
   and of everything before it, is a multiple of 8 bytes. So the entries after a block are aligned.
 -->
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe"
-                   package="io.balsa.codec.sbe.peer" id="1001" version="11" semanticVersion="11.0"
+                   package="io.balsa.codec.sbe.peer" id="1001" version="12" semanticVersion="12.0"
                    description="Messages between the members of a cluster" byteOrder="littleEndian">
     <types>
         <composite name="messageHeader" description="Type of the message that follows, and the length of its block">

@@ -209,6 +209,12 @@ final class Applier {
         return runner == null ? 0 : runner.count();
     }
 
+    /** Any thread may call this. */
+    long missedEventCount() {
+        final QueryRunner runner = queries;
+        return runner == null ? 0 : runner.missedEventCount();
+    }
+
     /** Returns all shared memory. */
     void close() {
         reads.clear();

@@ -326,9 +326,14 @@ public final class ApplyAgent implements Agent {
         return state.calls.exceptions().totalCount();
     }
 
-    /** Returns the memory reserved for stored replies, in bytes. Any thread may call this. */
+    /** Returns the number of events that clients were told they have missed, since the start. Any thread may call this. */
+    public long missedEventCount() {
+        return applier.missedEventCount();
+    }
+
+    /** Returns the memory reserved for stored replies and events, in bytes. Any thread may call this. */
     public long reservedReplyBytes() {
-        return state.sessions.reservedReplyBytes();
+        return state.sessions.reservedReplyBytes() + state.events.reservedBytes();
     }
 
     /** Returns whether any command version of the state machine supports users. Any thread may call this. */

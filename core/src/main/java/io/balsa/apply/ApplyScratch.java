@@ -2,6 +2,7 @@ package io.balsa.apply;
 
 import io.balsa.apply.call.CallScratch;
 import io.balsa.codec.sbe.entry.CommandEntryDecoder;
+import io.balsa.codec.sbe.entry.EventsReleaseEntryDecoder;
 import io.balsa.codec.sbe.entry.MessageHeaderDecoder;
 import io.balsa.codec.sbe.entry.SessionCloseEntryDecoder;
 import io.balsa.codec.sbe.entry.SessionOpenEntryDecoder;
@@ -19,6 +20,7 @@ final class ApplyScratch {
     final CommandEntryDecoder commandEntry = new CommandEntryDecoder();
     final SessionOpenEntryDecoder openEntry = new SessionOpenEntryDecoder();
     final SessionCloseEntryDecoder closeEntry = new SessionCloseEntryDecoder();
+    final EventsReleaseEntryDecoder releaseEntry = new EventsReleaseEntryDecoder();
     final TimeEntryDecoder timeEntry = new TimeEntryDecoder();
 
     ApplyScratch(final int maxResponseLength) {

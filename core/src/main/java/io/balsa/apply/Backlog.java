@@ -9,7 +9,7 @@ import io.balsa.apply.progress.OpenWork;
  * this notice, a client with the default timeout would give up on commands that a healthy cluster applies later. A state machine that hangs sends no notice.
  *
  * <p>The earlier work may be entries, queries, {@link LateAnswers}, or a snapshot for which a {@link SnapshotBrake} holds the entries back.
- * It may also be the work of followers, for which a leader or its split waits.
+ * It may also be the work of followers or subscribers, for which a leader or its split waits.
  *
  * <p>Threading: the duty cycle.
  */
@@ -27,7 +27,7 @@ public final class Backlog {
     /** The commit index at the look before the last. */
     private long overdueIndex;
 
-    private boolean haveFollowersWorked;
+    private boolean haveOthersWorked;
 
     private boolean wasHeldBack;
     private boolean isOverdue;
@@ -41,9 +41,9 @@ public final class Backlog {
         wasHeldBack |= heldNs >= LOOK_NS;
     }
 
-    /** Called while this leader has proof that followers are working through earlier entries. A split may be waiting for them. */
-    public void onFollowersWork() {
-        haveFollowersWorked |= wasHeldBack || applier.progress.has(OpenWork.SPLIT);
+    /** Called while this leader has proof that followers or subscribers are catching up. A split may be waiting for followers. */
+    public void onOthersWork() {
+        haveOthersWorked |= wasHeldBack || applier.progress.has(OpenWork.SPLIT);
     }
 
     /** Returns whether the last look has found entries that were waiting since two looks. */
@@ -63,7 +63,7 @@ public final class Backlog {
         final LateAnswers late = applier.lateAnswers();
         final boolean isExecutorBehind = late != null && late.look();
         final boolean isWorking = applier.entries.lookAtBrake() || isExecutorBehind || (isBehind && done != doneCount);
-        if (isWorking || haveFollowersWorked) {
+        if (isWorking || haveOthersWorked) {
             // A full ring means that the clients get answers anyway.
             applier.reply.egress().offerBacklog();
         }
@@ -75,6 +75,6 @@ public final class Backlog {
         awaitedReadPosition = applier.reads.endPosition();
         doneCount = done;
         wasHeldBack = false;
-        haveFollowersWorked = false;
+        haveOthersWorked = false;
     }
 }

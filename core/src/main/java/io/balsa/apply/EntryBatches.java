@@ -258,6 +258,7 @@ final class EntryBatches {
             case EntryType.SPLIT_VERDICT ->
                 state.splits.onVerdict(
                         SplitVerdict.decode(cursor.buffer(), cursor.payloadOffset(), cursor.payloadLength()));
+            case EntryType.EVENTS_RELEASE -> state.events.onRelease(cursor, scratch);
             case EntryType.WITHHELD -> WitnessMachine.skipEntry(stateMachine);
             default -> throw new UnknownVersionException("entry of a type that this version does not know");
         }

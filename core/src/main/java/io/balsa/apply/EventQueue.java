@@ -1,27 +1,47 @@
 package io.balsa.apply;
 
-import io.balsa.statemachine.StateHash;
-import java.util.Arrays;
+import io.balsa.apply.EventStore.Run;
+import io.balsa.codec.EventBatch;
 import org.agrona.DirectBuffer;
-import org.agrona.MutableDirectBuffer;
 
 /**
- * The newest events of one session. Their numbers are consecutive.
+ * The events of one session that are not released yet. Their numbers are consecutive, and their bytes are in the {@link EventStore}.
  *
- * <p>Threading: the apply thread. Ownership: the bytes are in a store that the queues of all sessions share. Buffers are borrowed for the call.
+ * <p>Threading: the owner of the state. Ownership: buffers are borrowed for the call.
  */
 final class EventQueue {
-    private final ReplyStore store;
-    /** Ids of the events in the store. The low bits of an event's number are its index in this array, whose length is a power of two. */
-    private int[] ids = new int[4];
+    /** The heap that an element of the ring takes. */
+    private static final int ELEMENT_BYTES = Long.BYTES + Integer.BYTES;
+    /** A ring up to this length never shrinks, so that a steady load allocates nothing. */
+    private static final int KEPT_ELEMENTS = 1 << 13;
+
+    private static final int SPARSE_PART = 8;
+
+    /** Receives events, oldest first. */
+    @FunctionalInterface
+    interface Visitor {
+        /** Returns whether the visit goes on. */
+        boolean onEvent(long number, Run run, int slot);
+    }
+
+    final long sessionId;
+    final Subscriber subscriber = new Subscriber();
+
+    private final EventStore store;
+    // A ring. Each element is a run, and one bit for each of its slots that belongs to this queue.
+    private Run[] runs = new Run[2];
+    private long[] slots = new long[2];
+    private int head;
+    private int size;
 
     private long firstNumber;
     private long nextNumber;
-    private long usedBytes;
+    private long weight;
 
     /** @param firstNumber number that the first added event gets */
-    EventQueue(final ReplyStore store, final long firstNumber) {
+    EventQueue(final EventStore store, final long sessionId, final long firstNumber) {
         this.store = store;
+        this.sessionId = sessionId;
         this.firstNumber = firstNumber;
         nextNumber = firstNumber;
     }
@@ -36,72 +56,104 @@ final class EventQueue {
         return nextNumber;
     }
 
-    /** Returns the length of a stored event. */
-    int length(final long number) {
-        return store.length(id(number));
+    /** Returns the sum of the {@linkplain EventBatch#weight weights} of the stored events. */
+    long weight() {
+        return weight;
     }
 
-    /** Copies a stored event. The target must have space for {@link #length} bytes. */
-    void copyTo(final long number, final MutableDirectBuffer target, final int offset) {
-        store.copyTo(id(number), target, offset);
+    /** Adds an event, and returns its number. Its bytes are copied, unless another queue has just got the same ones. */
+    long add(final DirectBuffer buffer, final int offset, final int length) {
+        final int slot = store.add(endSlotIn(store.newest()), buffer, offset, length);
+        return add(store.newest(), slot, length);
     }
 
-    /**
-     * Adds a copy of an event, and removes the oldest events until the queue uses at most {@code maxBytes}. The new event is never removed,
-     * even if it alone exceeds this limit.
-     *
-     * @return the number of the event
-     */
-    long add(final DirectBuffer buffer, final int offset, final int length, final long maxBytes) {
-        if (nextNumber - firstNumber == ids.length) {
-            grow();
+    /** Adds a stored event, and returns its number. */
+    long add(final Run run, final int slot, final int length) {
+        final int endSlot = endSlotIn(run);
+        if (endSlot == 0 || slot < endSlot) {
+            if (size == runs.length) {
+                resize(2 * size);
+            }
+            runs[at(size)] = run;
+            slots[at(size)] = 0;
+            size++;
+            store.onQueueBytes(ELEMENT_BYTES);
         }
-        final int id = store.store(0, buffer, offset, length);
-        ids[slot(nextNumber)] = id;
-        nextNumber++;
-        usedBytes += store.usedBytes(id);
-        while (usedBytes > maxBytes && firstNumber < nextNumber - 1) {
-            removeFirst();
+        slots[at(size - 1)] |= 1L << slot;
+        store.hold(run, slot);
+        weight += EventBatch.weight(length);
+        return nextNumber++;
+    }
+
+    /** Releases the events with lower numbers, and returns their weight. */
+    long releaseBefore(final long number) {
+        return release(number, 0);
+    }
+
+    /** Releases the oldest events until the queue has at most this weight. Returns the released weight. */
+    long cutTo(final long maxWeight) {
+        return release(nextNumber, maxWeight);
+    }
+
+    /** Visits the events from a number on, which must be at least {@link #firstNumber}. */
+    void visit(final long fromNumber, final Visitor visitor) {
+        // A reader is usually near one of the ends.
+        final boolean isNearEnd = fromNumber - firstNumber > nextNumber - fromNumber;
+        int element = isNearEnd ? size : 0;
+        long number = isNearEnd ? nextNumber : firstNumber;
+        while (number > fromNumber) {
+            number -= Long.bitCount(slots[at(--element)]);
         }
-        return nextNumber - 1;
-    }
-
-    /** Removes all events. */
-    void clear() {
-        while (firstNumber < nextNumber) {
-            removeFirst();
+        while (element < size && number + Long.bitCount(slots[at(element)]) <= fromNumber) {
+            number += Long.bitCount(slots[at(element++)]);
         }
-    }
-
-    /** Returns a hash of the events, combined with the hash {@code seed}. */
-    long hash(final long seed) {
-        long hash = StateHash.mix(seed, nextNumber);
-        for (long number = firstNumber; number < nextNumber; number++) {
-            hash = store.hash(id(number), hash);
-        }
-        return hash;
-    }
-
-    private void removeFirst() {
-        final int id = id(firstNumber);
-        usedBytes -= store.usedBytes(id);
-        store.free(id);
-        firstNumber++;
-    }
-
-    private void grow() {
-        final int[] old = ids;
-        ids = Arrays.copyOf(old, 2 * old.length);
-        for (long number = firstNumber; number < nextNumber; number++) {
-            ids[slot(number)] = old[(int) number & (old.length - 1)];
+        for (; element < size; element++) {
+            final Run run = runs[at(element)];
+            for (long left = slots[at(element)]; left != 0; left &= left - 1, number++) {
+                if (number >= fromNumber && !visitor.onEvent(number, run, Long.numberOfTrailingZeros(left))) {
+                    return;
+                }
+            }
         }
     }
 
-    private int id(final long number) {
-        return ids[slot(number)];
+    private long release(final long untilNumberExclusive, final long keptWeight) {
+        final long before = weight;
+        for (; firstNumber < untilNumberExclusive && weight > keptWeight; firstNumber++) {
+            final int slot = Long.numberOfTrailingZeros(slots[head]);
+            weight -= EventBatch.weight(store.length(runs[head], slot));
+            store.release(runs[head], slot);
+            slots[head] &= slots[head] - 1;
+            if (slots[head] == 0) {
+                head = at(1);
+                size--;
+                store.onQueueBytes(-ELEMENT_BYTES);
+            }
+        }
+        if (runs.length > KEPT_ELEMENTS && size < runs.length / SPARSE_PART) {
+            resize(Math.max(KEPT_ELEMENTS, 2 * Integer.highestOneBit(size)));
+        }
+        return before - weight;
     }
 
-    private int slot(final long number) {
-        return (int) number & (ids.length - 1);
+    /** Returns the slot after that of the newest event if that event is in the run, and otherwise 0. */
+    private int endSlotIn(final Run run) {
+        return size > 0 && runs[at(size - 1)] == run ? Long.SIZE - Long.numberOfLeadingZeros(slots[at(size - 1)]) : 0;
+    }
+
+    private void resize(final int length) {
+        final Run[] newRuns = new Run[length];
+        final long[] newSlots = new long[length];
+        for (int element = 0; element < size; element++) {
+            newRuns[element] = runs[at(element)];
+            newSlots[element] = slots[at(element)];
+        }
+        runs = newRuns;
+        slots = newSlots;
+        head = 0;
+    }
+
+    private int at(final int element) {
+        return (head + element) & (runs.length - 1);
     }
 }

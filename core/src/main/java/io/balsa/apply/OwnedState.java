@@ -44,6 +44,11 @@ public final class OwnedState {
         return state.sessions;
     }
 
+    /** Returns the object that bounds the events of a leader. */
+    public EventRoom events() {
+        return state.events.room();
+    }
+
     /** Returns the object that knows the user of each session and connection. */
     public SessionUsers users() {
         return state.users;
@@ -149,6 +154,17 @@ public final class OwnedState {
                 && !applier.entries.isSplitUnwritten()
                 && applier.queries()
                         .answer(applier.limit, connectionId, correlationId, deadlineNs, buffer, offset, length);
+    }
+
+    /**
+     * Handles a request for events at once, if an earlier one of its connection has passed the {@link ReadQueue}. In that queue, an
+     * acknowledgement would wait for the entry that is sending the events.
+     *
+     * @param buffer as for {@link ReadQueue#offerEventRequest}
+     */
+    public boolean tryContinueEvents(
+            final long connectionId, final long correlationId, final DirectBuffer buffer, final int offset) {
+        return applier.queries().tryContinueEvents(connectionId, correlationId, buffer, offset);
     }
 
     /** Returns whether the payload of a command's entry is only for administrators. */

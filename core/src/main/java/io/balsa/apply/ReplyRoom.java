@@ -61,10 +61,21 @@ public final class ReplyRoom {
                 && !fitsShare(sessions, session.replyBytesAfter(ackedSequence));
     }
 
+    /** Returns the share of the events that subscribers have not read. What events have reserved counts as free. */
+    static long eventShare(final SessionTable sessions, final long reservedBytes) {
+        return Math.max(leastShare(sessions), freeShare(sessions, reservedBytes));
+    }
+
     private static boolean fitsShare(final SessionTable sessions, final long bytes) {
-        final long limitBytes = sessions.maxReplyBytes();
-        return bytes <= Math.min(LEAST_SHARE_BYTES, limitBytes / LEAST_SHARE_PART)
-                || bytes
-                        <= Math.min(limitBytes / BUSY_PART - sessions.replyBytes(), sessions.freeReplyBytes()) / SHARES;
+        return bytes <= leastShare(sessions) || bytes <= freeShare(sessions, 0);
+    }
+
+    private static long leastShare(final SessionTable sessions) {
+        return Math.min(LEAST_SHARE_BYTES, sessions.maxReplyBytes() / LEAST_SHARE_PART);
+    }
+
+    private static long freeShare(final SessionTable sessions, final long ownBytes) {
+        final long busyBytes = sessions.maxReplyBytes() / BUSY_PART - sessions.replyBytes();
+        return (Math.min(busyBytes - ownBytes, sessions.freeReplyBytes()) + ownBytes) / SHARES;
     }
 }

@@ -49,6 +49,11 @@ final class ReplyStore {
     private static final int FIRST_DATA_LENGTH = BLOCK_LENGTH - FIRST_DATA_OFFSET;
     private static final int FURTHER_DATA_LENGTH = BLOCK_LENGTH - FURTHER_DATA_OFFSET;
 
+    /** A store keeps this much memory, and releases more only if less than an eighth is in use. So a steady load releases nothing. */
+    private static final int KEPT_BYTES = 1 << 20;
+
+    private static final int SPARSE_PART = 8;
+
     private static final UnsafeBuffer[] NO_CHUNKS = {};
 
     private final ReplyPages pages;
@@ -90,6 +95,11 @@ final class ReplyStore {
     /** Returns the size of all allocated memory in bytes. Any thread may call this. */
     long reservedBytes() {
         return reservedBytes;
+    }
+
+    /** Returns whether most of the memory is unused, and others need it. */
+    boolean isSparse() {
+        return reservedBytes > KEPT_BYTES && usedBytes() < reservedBytes / SPARSE_PART && pages.isScarce();
     }
 
     /** Stores a copy of a reply and returns its id. */
@@ -155,6 +165,31 @@ final class ReplyStore {
             copied += part;
             block = next(block);
         }
+    }
+
+    /** Returns whether a reply has these bytes. */
+    boolean matches(final int reply, final DirectBuffer other, final int offset, final int length) {
+        if (length(reply) != length) {
+            return false;
+        }
+        int done = 0;
+        for (int block = reply, start = FIRST_DATA_OFFSET; done < length; block = next(block)) {
+            final UnsafeBuffer chunk = chunkOf(block);
+            final int end = Math.min(length, done + BLOCK_LENGTH - start);
+            final int shift = positionOf(block) + start - done;
+            for (; done <= end - Long.BYTES; done += Long.BYTES) {
+                if (chunk.getLong(shift + done) != other.getLong(offset + done)) {
+                    return false;
+                }
+            }
+            for (; done < end; done++) {
+                if (chunk.getByte(shift + done) != other.getByte(offset + done)) {
+                    return false;
+                }
+            }
+            start = FURTHER_DATA_OFFSET;
+        }
+        return true;
     }
 
     /** Returns a hash of the status, length and bytes of a reply, combined with the hash {@code seed}. */

@@ -37,10 +37,6 @@ public final class SessionTable {
 
     /** A session grows beyond this many commands only when its client uses them, so a large window costs other clients nothing. */
     private static final int MOST_RESERVED_COMMANDS = 1024;
-    /** A table keeps this much memory, and releases more only if less than an eighth is in use. So a steady load releases nothing. */
-    private static final int KEPT_BYTES = 1 << 20;
-
-    private static final int SPARSE_PART = 8;
     /** The mean length of replies follows about this many of them. */
     private static final int MEAN_REPLIES = 16;
     /**
@@ -424,10 +420,7 @@ public final class SessionTable {
 
     /** Gives the memory of a past burst to the other groups, or to the disk. */
     private void shrinkIfSparse() {
-        final long reservedBytes = replies.reservedBytes();
-        if (reservedBytes > KEPT_BYTES
-                && replies.usedBytes() < reservedBytes / SPARSE_PART
-                && replies.pages().isScarce()) {
+        if (replies.isSparse()) {
             replies = replies.moveTo(target -> forEach((session, source) -> session.move(source, target)));
         }
     }

@@ -118,13 +118,16 @@
  *     |======================================>|  waits until there is an event 8
  *     |                    Reply: 8, 9 and 10 |
  *     |<======================================|
- *     | ReceiveEvents after 10                |
+ *     | the same request, after 10            |  releases 8, 9 and 10
  *     |======================================>|
+ *     |                      Reply: 11 and 12 |
+ *     |<======================================|
+ *     |                             Reply: 13 |
+ *     |<======================================|  and so on, up to a window
  * }</pre>
  *
- * <p>The log does not record which events a client has received. Each session keeps its newest events, up to a size that is computed from
- * the limits in the log. So all replicas delete the same events. A request for events waits like a linearizable query. After this wait,
- * even a new leader knows the session. It also knows every event that the client has already received.
+ * <p>The first request of a connection waits like a linearizable query. After this wait, even a new leader knows the session. It also knows
+ * every event that the client has already received. {@link io.balsa.apply.EventRoom} bounds what the replicas keep.
  *
  * <p>A snapshot stores the events in front of the sessions. A snapshot without events has the format of the first release.
  *

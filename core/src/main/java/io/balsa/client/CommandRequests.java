@@ -33,6 +33,11 @@ final class CommandRequests {
      */
     private static final long REPEAT_NS = 10_000_000_000L;
 
+    /** A command that the leader defers again and again is sent after pauses, which double from the first value to the second. */
+    private static final long LEAST_PAUSE_NS = 1_000_000;
+
+    private static final long MAX_PAUSE_NS = 16_000_000;
+
     private static final UnsafeBuffer NOTHING = new UnsafeBuffer(new byte[0]);
 
     private final ClientConfig config;
@@ -53,6 +58,12 @@ final class CommandRequests {
     private int mostAccepted;
     /** Whether more deferrals are on their way. A command that is sent before the last of them could overtake others. */
     private boolean isDeferred;
+
+    private long lastDeferred;
+    /** The pause before the deferred command is sent again, or 0. The next field is its end. */
+    private long pauseNs;
+
+    private long resendAtNs;
     /**
      * Sequence of the last command before the current session. The client subtracts this value from each sequence that
      * it sends, so every session starts at 1.
@@ -157,7 +168,11 @@ final class CommandRequests {
     }
 
     private int sendLimit() {
-        return isDeferred && requests.sentCount() > 0 ? 0 : Math.min(mostSent(), window.size());
+        return (isDeferred && requests.sentCount() > 0) || isPaused() ? 0 : Math.min(mostSent(), window.size());
+    }
+
+    private boolean isPaused() {
+        return pauseNs > 0 && nowNs - resendAtNs < 0;
     }
 
     /** Returns why accepted commands wait in the client, or null if none does. */
@@ -169,7 +184,7 @@ final class CommandRequests {
         if (requests.sentCount() == requests.size()) {
             return null;
         }
-        return isDeferred ? WaitReason.DEFERRED : window.whyUnsent(requests.sentCount());
+        return isDeferred || isPaused() ? WaitReason.DEFERRED : window.whyUnsent(requests.sentCount());
     }
 
     private long ackedSequence() {
@@ -260,6 +275,9 @@ final class CommandRequests {
     /** Returns how long the client may wait before it must call {@link #poll} again. The result is at most {@code mostNs}. */
     long untilDueNs(final long mostNs) {
         long dueNs = results.isDue() ? 0 : mostNs;
+        if (isPaused()) {
+            dueNs = Math.min(dueNs, resendAtNs - nowNs);
+        }
         if (requests.size() > 0) {
             dueNs = Math.min(dueNs, requests.oldestDeadlineNs() - nowNs);
         }
@@ -388,6 +406,11 @@ final class CommandRequests {
         requests.onDeferred(sequence);
         isDeferred = requests.isSentAfter(sequence);
         window.shrinkTo(requests.sentCount(), leader.nowNs());
+        // No answer is on its way that would say when there is room.
+        final boolean isRepeated = sequence == lastDeferred && requests.sentCount() == 0;
+        pauseNs = isRepeated ? Math.clamp(2 * pauseNs, LEAST_PAUSE_NS, MAX_PAUSE_NS) : 0;
+        resendAtNs = leader.nowNs() + pauseNs;
+        lastDeferred = sequence;
     }
 
     /**

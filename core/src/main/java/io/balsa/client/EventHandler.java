@@ -4,7 +4,8 @@ import org.agrona.DirectBuffer;
 
 /**
  * Receives the events that the state machine sends to this client. Events arrive in order, and each event arrives at most once. The client
- * continues to receive them after a new connection or a change of leader.
+ * continues to receive them after a new connection or a change of leader. If the handler is far behind, the commands of all clients of its
+ * group wait for it.
  *
  * <p>Threading: {@link PipelinedClient} calls the handler in {@code poll}, and {@link BalsaClient} calls it on its own thread. The client
  * receives no replies until the method has returned. Ownership: buffers are borrowed until the method returns.
@@ -21,8 +22,8 @@ public interface EventHandler {
     void onEvent(long number, DirectBuffer buffer, int offset, int length);
 
     /**
-     * Called when some events of the current session are lost. This client may have been too slow, or disconnected for too long. Or the
-     * events are larger than the node's setting {@code max.response.bytes}.
+     * Called when some events of the current session are lost. This client may have taken no event for seconds. Or the events are larger
+     * than the node's setting {@code max.response.bytes}, or a burst was larger than {@code session.reply.bytes}.
      *
      * @param firstNumber number of the first lost event
      * @param lastNumber number of the last lost event

@@ -97,7 +97,7 @@ public final class PipelinedClient implements AutoCloseable {
         commands = new CommandRequests(config, outcomes, leader, nowNs);
         queries = new QueryRoutes(config, outcomes, leader, wiring, nowNs);
         final EventHandler eventHandler = config.eventHandler();
-        events = eventHandler == null ? null : new EventRequests(eventHandler, leader, commands);
+        events = eventHandler == null ? null : new EventRequests(eventHandler, leader, commands, clock);
     }
 
     /**

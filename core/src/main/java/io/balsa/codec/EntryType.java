@@ -36,6 +36,9 @@ public final class EntryType {
     /** Accepts or refuses the split of an earlier command, see {@link SplitVerdict}. A host of an older release stops its replica at this entry. */
     public static final int SPLIT_VERDICT = 9;
 
+    /** Lets the followers delete events that the leader has delivered or given up. A node of an older release stops at this entry. */
+    public static final int EVENTS_RELEASE = 10;
+
     private EntryType() {}
 
     /** Returns the name of a type, for messages and tools. */
@@ -50,6 +53,7 @@ public final class EntryType {
             case TIME -> "TIME";
             case WITHHELD -> "WITHHELD";
             case SPLIT_VERDICT -> "SPLIT_VERDICT";
+            case EVENTS_RELEASE -> "EVENTS_RELEASE";
             default -> "UNKNOWN(" + type + ")";
         };
     }

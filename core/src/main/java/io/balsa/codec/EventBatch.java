@@ -25,10 +25,21 @@ public final class EventBatch {
     /** Length in bytes of the head of each event: its number and its length. */
     public static final int EVENT_HEAD_LENGTH = 12;
 
+    /** A client acknowledges events when it has handled this {@link #weight}, after the first answer, and after a gap. */
+    public static final int ACK_WEIGHT = 64 << 10;
+    /** A node stops sending when a client has not acknowledged this weight. */
+    public static final int WINDOW_WEIGHT = 512 << 10;
+
+    private static final int EMPTY_WEIGHT = 64;
     private static final ByteOrder ORDER = ByteOrder.LITTLE_ENDIAN;
     private static final int LENGTH_OFFSET = 8;
 
     private EventBatch() {}
+
+    /** Returns what an event counts in flow control: about the memory that it takes on a node, in bytes. */
+    public static int weight(final int eventLength) {
+        return EMPTY_WEIGHT + eventLength;
+    }
 
     /** Returns the length of an answer with one event. */
     public static int lengthWith(final int eventLength) {

@@ -85,6 +85,7 @@ final class ReplyWriter {
                     .maxResponseBytes(config.maxResponseBytes())
                     .hasGroups((short) (hasGroups ? 1 : 0))
                     .takesTimeouts((short) 1)
+                    .streamsEvents((short) 1)
                     .logOrigin(group == null ? 0 : group.served().status().logOrigin())
                     .leaderAddress(addresses.of(leaderId))
                     .memberAddresses(

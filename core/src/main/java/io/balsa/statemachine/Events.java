@@ -6,10 +6,10 @@ import org.agrona.concurrent.UnsafeBuffer;
 /**
  * Sends messages from the state machine to clients. The events of a session are numbered from 1, and its client receives them in this order.
  *
- * <p>Events are part of the replicated state, so a client also receives them after a new connection or a change of leader. Each session keeps
- * its newest events. The memory for the events of one session is {@code session.reply.bytes} divided by {@code session.max}. It is at least
- * {@value #MAX_LENGTH} bytes and at most 1 MiB. If a client is too slow, its oldest events are discarded. The client is then told which events
- * it has missed.
+ * <p>Every node keeps the events that a client has not received, so the client also gets them after a new connection or a change of leader.
+ * While a client is far behind, commands and timers wait for it. If it takes no event for two seconds, its oldest events may be discarded.
+ * It is then told which events it has missed. The events of all sessions take at most {@code session.reply.bytes}. Equal bytes that are sent
+ * to several sessions in a row are stored once.
  *
  * <p>Threading: the apply thread. The state machine may send events only while it handles a command, an expired timer, or the start or end of a
  * session.

@@ -44,7 +44,7 @@ class BacklogTest {
     void shouldSendNoticesDuringASplitAsLongAsTheFollowersWork() {
         agent.owned.state.progress.mark(OpenWork.SPLIT);
 
-        assertThat(noticesIn(200, () -> agent.backlog().onFollowersWork())).isEqualTo(200);
+        assertThat(noticesIn(200, () -> agent.backlog().onOthersWork())).isEqualTo(200);
         assertThat(noticesIn(5, () -> {})).isZero();
     }
 

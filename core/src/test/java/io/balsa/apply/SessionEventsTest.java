@@ -2,6 +2,7 @@ package io.balsa.apply;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.within;
 
 import io.balsa.apply.call.CallScratch;
 import io.balsa.apply.call.MachineCalls;
@@ -36,6 +37,8 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Events from the state machine to its clients, as a node sends them. */
 class SessionEventsTest {
@@ -94,21 +97,96 @@ class SessionEventsTest {
     }
 
     @Test
-    void shouldDropTheOldestEventsOfASessionWithTooMany() {
+    void shouldStreamAfterTheFirstAcknowledgementUntilTheWindowIsFull() {
         final Replica replica = new Replica();
-        log.open(TestLog.GATEWAY_ID, 9, 9, 100_000);
-        final int length = 1000;
-        final int sent = Events.MAX_LENGTH / length + 9;
-        for (int i = 0; i < sent; i++) {
-            command("send 1 " + "x".repeat(length));
+        log.release();
+        final int windowCount = Math.ceilDiv(EventBatch.WINDOW_WEIGHT, EventBatch.weight(1000));
+        for (int i = 0; i < 3 * windowCount; i++) {
+            command("send 1 " + "x".repeat(1000));
+        }
+
+        assertThat(replica.ask(session, 0)).first().isEqualTo("OK until 1");
+        assertThat(replica.acknowledge(1)).endsWith(1 + windowCount + " " + "x".repeat(1000));
+        assertThat(replica.acknowledge(1)).isEmpty();
+        assertThat(replica.acknowledge(11)).hasSize(2 * 10).startsWith("OK until " + (2 + windowCount));
+    }
+
+    @Test
+    void shouldKeepOnlyTheNewestEventsUntilTheLogHasARelease() {
+        final Replica replica = new Replica();
+        log.open(TestLog.GATEWAY_ID, 9, 1024, 256 << 20);
+        final int keptCount = EventBatch.WINDOW_WEIGHT / EventBatch.weight(1000);
+        for (int i = 0; i < keptCount + 9; i++) {
+            command("send 1 " + "x".repeat(1000));
         }
         replica.applyAll();
+        assertThat(replica.queue().firstNumber()).isEqualTo(10);
 
-        final EventQueue queue = Objects.requireNonNull(replica.events().queue(session));
-        assertThat(queue.nextNumber()).isEqualTo(sent + 1);
-        assertThat(queue.firstNumber()).isBetween(9L, 14L);
-        assertThat(replica.events().usedBytes()).isBetween(30_000L, (long) Events.MAX_LENGTH);
-        assertThat(replica.ask(session, 0).get(0)).isEqualTo("OK until " + queue.firstNumber());
+        log.release();
+        command("send 1 " + "x".repeat(1000));
+        replica.applyAll();
+        assertThat(replica.queue().firstNumber()).isEqualTo(10);
+
+        log.release(session, 20, 99, 5);
+        assertThat(replica.ask(session, 0)).first().isEqualTo("OK until 20");
+        assertThat(replica.ask(session, 0)).first().isEqualTo("OK until 20");
+        assertThat(replica.apply.missedEventCount()).isEqualTo(19);
+    }
+
+    @Test
+    void shouldShortenOnlyTheLongestQueueBeyondTheLimit() {
+        final Replica replica = new Replica();
+        final long other = log.open(TestLog.GATEWAY_ID, 9, 9, 100_000);
+        log.release();
+        command("send " + other + " first");
+        for (int i = 0; i < 200; i++) {
+            command("send 1 " + "x".repeat(1000));
+        }
+
+        replica.applyAll();
+
+        assertThat(replica.events().usedBytes()).isBetween(70_000L, 100_000L);
+        assertThat(replica.queue().nextNumber()).isEqualTo(201);
+        assertThat(replica.ask(other, 0)).containsExactly("OK until 1", "1 first");
+    }
+
+    /** The numbers of a request come from the network. */
+    @ParameterizedTest
+    @ValueSource(longs = {Long.MIN_VALUE, -1, 7, Long.MAX_VALUE})
+    void shouldSurviveARequestForNumbersThatDoNotExist(final long afterNumber) {
+        final Replica replica = new Replica();
+        command("send 1 a");
+        replica.ask(session, afterNumber);
+        replica.acknowledge(afterNumber);
+
+        command("send 1 b");
+
+        assertThat(replica.ask(session, 1)).containsExactly("OK until 2", "2 b");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldKeepSharedEventsSharedInASnapshotOnceAllMembersCanReadThat(final boolean hasRelease) {
+        final Replica replica = new Replica();
+        final long other = log.open(9, 9);
+        if (hasRelease) {
+            log.release();
+        }
+        for (int i = 0; i < 200; i++) {
+            command("send 1 " + "x".repeat(500 + i));
+            command("send " + other + " " + (i % 7 == 0 ? "own" : "x".repeat(500 + i)));
+        }
+        replica.applyAll();
+        final long sharedBytes = replica.events().usedBytes();
+        final Replica loaded = new Replica();
+
+        loaded.load(replica);
+
+        assertThat((double) loaded.events().usedBytes() / sharedBytes).isCloseTo(hasRelease ? 1 : 1.85, within(0.05));
+        assertThat(loaded.events().isReleasedByLog()).isEqualTo(hasRelease);
+        for (int number = 0; number < 200; number++) {
+            assertThat(loaded.ask(other, number)).isNotEmpty().isEqualTo(replica.ask(other, number));
+        }
     }
 
     /** The node may read the old connection of a client after the new one. */
@@ -145,9 +223,9 @@ class SessionEventsTest {
         final SessionTable sessions = new SessionTable(0);
         final SessionEvents events = new SessionEvents(
                 sessions, new MachineCalls(new JournalMachine(), new CallScratch(1), new ApplyProgress()));
-        final EventSender eventSender = new EventSender(sessions, events, new EgressRing(4096), 100, () -> false);
+        final EventSender eventSender = new EventSender(events, new EgressRing(4096), 100, () -> false);
         sessions.open(1, 1, 1, 0);
-        events.addQueue(1, 1).add(new UnsafeBuffer(new byte[1]), 0, 1, 100);
+        events.addQueue(1, 1).add(new UnsafeBuffer(new byte[1]), 0, 1);
         eventSender.ask(CONNECTION, 1, 1, 0);
         eventSender.run(new WorkLimit(9));
         assertThat(eventSender.requestCount()).isEqualTo(1);
@@ -165,8 +243,7 @@ class SessionEventsTest {
         final SessionEvents events = new SessionEvents(
                 sessions, new MachineCalls(new JournalMachine(), new CallScratch(1), new ApplyProgress()));
         final AtomicBoolean isQuarantined = new AtomicBoolean();
-        final EventSender eventSender =
-                new EventSender(sessions, events, new EgressRing(4096), 100, isQuarantined::get);
+        final EventSender eventSender = new EventSender(events, new EgressRing(4096), 100, isQuarantined::get);
         sessions.open(1, 1, 1, 0);
         eventSender.ask(CONNECTION, 1, 1, 0);
         eventSender.run(new WorkLimit(9));
@@ -185,10 +262,10 @@ class SessionEventsTest {
         final SessionTable sessions = new SessionTable(0);
         final SessionEvents events = new SessionEvents(
                 sessions, new MachineCalls(new JournalMachine(), new CallScratch(1), new ApplyProgress()));
-        final EventSender eventSender = new EventSender(sessions, events, new EgressRing(4096), 100, () -> false);
+        final EventSender eventSender = new EventSender(events, new EgressRing(4096), 100, () -> false);
         for (int sessionId = 1; sessionId <= 5; sessionId++) {
             sessions.open(sessionId, 1, 5, 0);
-            events.addQueue(sessionId, 1).add(new UnsafeBuffer(new byte[1]), 0, 1, 100);
+            events.addQueue(sessionId, 1).add(new UnsafeBuffer(new byte[1]), 0, 1);
             eventSender.ask(CONNECTION, sessionId, sessionId, 0);
         }
         final WorkLimit limit = new WorkLimit(4);
@@ -254,6 +331,7 @@ class SessionEventsTest {
         private final List<Long> answered = new ArrayList<>();
         private @Nullable Events sender;
         private long readId;
+        private long correlationId;
         private final ApplyAgent apply = new ApplyAgent(
                 log.cursor(),
                 this,
@@ -269,6 +347,10 @@ class SessionEventsTest {
             return (SessionEvents) Objects.requireNonNull(sender);
         }
 
+        private EventQueue queue() {
+            return Objects.requireNonNull(events().queue(session));
+        }
+
         private void applyAll() {
             apply.onCommit(log.lastIndex());
             do {
@@ -281,20 +363,30 @@ class SessionEventsTest {
         }
 
         private List<String> ask(final long connectionId, final long sessionId, final long afterNumber) {
+            correlationId++;
+            return request(connectionId, sessionId, afterNumber);
+        }
+
+        private List<String> acknowledge(final long number) {
+            return request(CONNECTION, session, number);
+        }
+
+        private List<String> request(final long connectionId, final long sessionId, final long afterNumber) {
             final UnsafeBuffer request = new UnsafeBuffer(new byte[16]);
             request.putLong(0, sessionId, ByteOrder.LITTLE_ENDIAN);
             request.putLong(8, afterNumber, ByteOrder.LITTLE_ENDIAN);
             readId++;
-            assertThat(reads.offerEventRequest(readId, connectionId, readId, request, 0))
+            assertThat(reads.offerEventRequest(readId, connectionId, correlationId, request, 0))
                     .isTrue();
             reads.onReady(readId, log.lastIndex());
             return answers();
         }
 
         private List<String> answers() {
-            applyAll();
             final List<String> answers = new ArrayList<>();
-            egress.poll(new EventAnswers(answers, answered), 100);
+            do {
+                applyAll();
+            } while (egress.poll(new EventAnswers(answers, answered), 100) > 0);
             return answers;
         }
 

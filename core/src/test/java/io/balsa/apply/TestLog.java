@@ -3,6 +3,7 @@ package io.balsa.apply;
 import io.balsa.client.EgressRing;
 import io.balsa.codec.EntryType;
 import io.balsa.codec.sbe.entry.CommandEntryEncoder;
+import io.balsa.codec.sbe.entry.EventsReleaseEntryEncoder;
 import io.balsa.codec.sbe.entry.MessageHeaderEncoder;
 import io.balsa.codec.sbe.entry.SessionCloseEntryEncoder;
 import io.balsa.codec.sbe.entry.SessionOpenEntryEncoder;
@@ -108,6 +109,16 @@ final class TestLog {
                         .wrapAndApplyHeader(scratch, 0, header)
                         .commandVersion(commandVersion)
                         .limit()));
+    }
+
+    /** @param pairs the id of a session, and the number of its first event that stays */
+    long release(final long... pairs) {
+        final EventsReleaseEntryEncoder entry = new EventsReleaseEntryEncoder().wrapAndApplyHeader(scratch, 0, header);
+        final EventsReleaseEntryEncoder.QueuesEncoder queues = entry.queuesCount(pairs.length / 2);
+        for (int i = 0; i < pairs.length; i += 2) {
+            queues.next().sessionId(pairs[i]).firstNumber(pairs[i + 1]);
+        }
+        return append(EntryType.EVENTS_RELEASE, encoded(entry.limit()));
     }
 
     long time(final long timeMs) {

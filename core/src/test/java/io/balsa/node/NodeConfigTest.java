@@ -71,7 +71,7 @@ class NodeConfigTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"tick.ms,1", "tick.ms,10000", "election.ticks,100000", "session.window,65536", "peer.version,11"})
+    @CsvSource({"tick.ms,1", "tick.ms,10000", "election.ticks,100000", "session.window,65536", "peer.version,12"})
     void shouldAcceptValuesAtTheLimits(final String key, final String value) {
         final Properties properties = identity();
         properties.setProperty("heartbeat.ticks", "1");
@@ -87,7 +87,7 @@ class NodeConfigTest {
         "session.window,65537",
         "session.window,0",
         "commit.eager,2",
-        "peer.version,12"
+        "peer.version,13"
     })
     void shouldNameTheRangeWhenAValueIsOutsideIt(final String key, final String value) {
         assertThatThrownBy(() -> with(key, value))

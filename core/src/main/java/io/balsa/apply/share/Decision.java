@@ -15,7 +15,7 @@ public enum Decision {
     REFUSE;
 
     /** After this time, a queue counts as overloaded. */
-    static final long PATIENCE_NS = 100_000_000;
+    public static final long PATIENCE_NS = 100_000_000;
 
     /**
      * Returns whether a request would miss its deadline. The longer its queue has been standing, the more time it must have to spare.

@@ -17,6 +17,7 @@ public enum WaitReason {
     GROUPS("their group has used its share of a sync"),
     ROUND("they will share the next sync"),
     QUERIES("earlier queries are not answered yet"),
+    EVENTS("subscribers have not read earlier events"),
 
     // The reasons of a client.
     LEADER("the client has no leader or no session"),

@@ -46,7 +46,8 @@ public final class Groups implements AutoCloseable {
     /** The counters that are summed over all groups. */
     enum Total {
         ELECTIONS(replica -> replica.counters().termsLed()),
-        EXCEPTIONS(replica -> replica.applier().exceptionCount());
+        EXCEPTIONS(replica -> replica.applier().exceptionCount()),
+        MISSED_EVENTS(replica -> replica.applier().missedEventCount());
 
         private final ToLongFunction<Replica> counter;
 

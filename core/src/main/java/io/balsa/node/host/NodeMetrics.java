@@ -53,7 +53,7 @@ public final class NodeMetrics {
         final NodeMetrics metrics = new NodeMetrics(host);
         metrics.addCluster(status, replica.status(), replica.counters());
         metrics.addRequests(replica.applier()::commandCount, replica.applier()::queryCount);
-        metrics.addService(replica.applier()::exceptionCount);
+        metrics.addService(replica.applier()::exceptionCount, replica.applier()::missedEventCount);
         metrics.addStorage(() -> Stream.of(replica));
         metrics.addSnapshots(status);
         metrics.addArchive(archive);
@@ -71,7 +71,7 @@ public final class NodeMetrics {
         metrics.addGroups(groups);
         metrics.addGroupProblems(groups);
         metrics.addRequests(sum(threads, CallScratch::commandCount), sum(threads, CallScratch::queryCount));
-        metrics.addService(() -> groups.total(Groups.Total.EXCEPTIONS));
+        metrics.addService(() -> groups.total(Groups.Total.EXCEPTIONS), () -> groups.total(Groups.Total.MISSED_EVENTS));
         metrics.addStorage(groups::running);
         return metrics.complete(process);
     }
@@ -271,7 +271,8 @@ public final class NodeMetrics {
                 loop -> loop.services().stageTimes().times().applyTimes());
     }
 
-    private void addService(final DoubleSupplier exceptions) {
+    private void addService(final DoubleSupplier exceptions, final DoubleSupplier missedEvents) {
+        counter("balsa_events_missed_total", "Events that this node has reported to clients as missed.", missedEvents);
         counter(
                 "balsa_apply_exceptions_total",
                 "Exceptions that the state machine has thrown for commands, timers and sessions. A rejected command counts"

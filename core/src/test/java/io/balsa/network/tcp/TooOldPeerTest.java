@@ -69,7 +69,7 @@ class TooOldPeerTest {
             assertThat(log.linesWith("cannot connect").get(0))
                     .contains(
                             isTooOld
-                                    ? "node 1 is too old: version=" + version + ", expected=11 to 11; " + ADVICE
+                                    ? "node 1 is too old: version=" + version + ", expected=11 to 12; " + ADVICE
                                     : "refused: its own reason");
         }
     }

@@ -24,14 +24,29 @@ final class LoadedCaller implements ReplyHandler {
     final PipelinedClient client;
     final UnsafeBuffer request = new UnsafeBuffer(new byte[2 * Long.BYTES]);
 
-    private final NanoClock clock;
+    boolean isPaused;
 
-    LoadedCaller(final NanoClock clock, final Function<ReplyHandler, PipelinedClient> opener) {
+    private final NanoClock clock;
+    private long busyUntilNs;
+
+    LoadedCaller(final NanoClock clock, final Function<LoadedCaller, PipelinedClient> opener) {
         this.clock = clock;
         client = opener.apply(this);
     }
 
+    /** Returns the time of this program, which is ahead while it works. */
+    long nowNs() {
+        return Math.max(busyUntilNs, clock.nanoTime());
+    }
+
+    void spend(final long workNs) {
+        busyUntilNs = nowNs() + workNs;
+    }
+
     void step() {
+        if (isPaused || busyUntilNs > clock.nanoTime()) {
+            return;
+        }
         commands.offer();
         polls.offer();
         queries.offer();

@@ -12,10 +12,13 @@ import io.balsa.simulation.SimRandom;
 import io.balsa.simulation.SimScheduler;
 import io.balsa.simulation.settings.SimSettings;
 import io.balsa.simulation.tcp.SimTcp;
+import io.balsa.statemachine.StateMachine;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.ObjIntConsumer;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Three members and their callers, in simulated time. Nothing fails, but disks, links and the service can be slow. */
 final class LoadedCluster implements AutoCloseable {
@@ -47,6 +50,13 @@ final class LoadedCluster implements AutoCloseable {
     }
 
     LoadedCluster(final Front front, final ObjIntConsumer<NodeConfig.Builder> settings) {
+        this(front, settings, member -> member);
+    }
+
+    LoadedCluster(
+            final Front front,
+            final ObjIntConsumer<NodeConfig.Builder> settings,
+            final Function<LoadedMember, StateMachine> machines) {
         this.front = front;
         tcp.widen();
         for (final Member self : addresses) {
@@ -62,13 +72,27 @@ final class LoadedCluster implements AutoCloseable {
                     .set(NodeSetting.SNAPSHOT_ENTRIES, 0)
                     .set(NodeSetting.APPLY_THREAD, front == Front.INLINE ? 0 : 1);
             settings.accept(config, self.nodeId());
-            members.add(new LoadedMember(config.build(), front == Front.HOST, scheduler, tcp));
+            members.add(new LoadedMember(config.build(), front == Front.HOST, scheduler, tcp, machines));
         }
         scheduler.runUntil(6_000 * MILLI_NS);
     }
 
     LoadedMember leader() {
-        return members.get(members.get(0).replica().raft().leaderId() - 1);
+        return members.get(running().findFirst().orElseThrow().replica().raft().leaderId() - 1);
+    }
+
+    private Stream<LoadedMember> running() {
+        return members.stream().filter(member -> !member.isStopped);
+    }
+
+    /** Sets the time of a message between a caller and the leader. */
+    void delay(final LoadedCaller caller, final int linkMs) {
+        final String host = addresses[members.indexOf(leader())].host();
+        tcp.slowDown(hostOf(callers.indexOf(caller)), host, linkMs * MILLI_NS, Long.MAX_VALUE);
+    }
+
+    private static String hostOf(final int caller) {
+        return "10.0.1." + caller;
     }
 
     /** Sets the time of a sync, and that of a message between two members. */
@@ -109,7 +133,7 @@ final class LoadedCluster implements AutoCloseable {
         final LoadedCaller caller = new LoadedCaller(
                 scheduler::nowNs,
                 handler -> SteppedClients.pipelined(
-                        config.build(), handler, scheduler::nowNs, tcp.join("10.0.1." + callers.size(), () -> {})));
+                        config.build(), handler, handler::nowNs, tcp.join(hostOf(callers.size()), () -> {})));
         callers.add(caller);
         return caller;
     }
@@ -123,7 +147,7 @@ final class LoadedCluster implements AutoCloseable {
         for (int step = 0; step < 200 * seconds; step++) {
             callers.forEach(LoadedCaller::step);
             scheduler.runUntil(scheduler.nowNs() + 5 * MILLI_NS);
-            members.forEach(member -> measure(member.replica()));
+            running().forEach(member -> measure(member.replica()));
         }
     }
 
@@ -144,6 +168,6 @@ final class LoadedCluster implements AutoCloseable {
     @Override
     public void close() {
         callers.forEach(caller -> caller.client.close());
-        members.forEach(LoadedMember::stop);
+        running().forEach(LoadedMember::stop);
     }
 }

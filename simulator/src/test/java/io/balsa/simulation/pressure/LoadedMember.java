@@ -19,6 +19,7 @@ import io.balsa.statemachine.CommittedCommand;
 import io.balsa.statemachine.ResponseWriter;
 import io.balsa.statemachine.StateMachine;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.LongUnaryOperator;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.Long2LongHashMap;
@@ -45,6 +46,8 @@ final class LoadedMember implements StateMachine {
     long flushNs;
 
     int answerBytes;
+    boolean isStopped;
+    final StateMachine machine;
 
     private final Long2LongHashMap lastNumbers = new Long2LongHashMap(0);
     private final SimScheduler scheduler;
@@ -58,21 +61,34 @@ final class LoadedMember implements StateMachine {
     private long cycleFreeNs;
     private long turnFreeNs;
 
-    LoadedMember(final NodeConfig config, final boolean isHost, final SimScheduler scheduler, final SimTcp tcp) {
+    /** @param machines returns the service of this member, which may be the member itself */
+    LoadedMember(
+            final NodeConfig config,
+            final boolean isHost,
+            final SimScheduler scheduler,
+            final SimTcp tcp,
+            final Function<LoadedMember, StateMachine> machines) {
+        machine = machines.apply(this);
         this.scheduler = scheduler;
         clock = new SimClock(scheduler, 0);
-        final SteppedEnvironment environment = new SteppedEnvironment(
-                new SimDisk(),
-                clock,
-                SimRandom.of(1, "member", config.nodeId())::nextLong,
-                tcp.join(config.self().host(), this::wakeUp)) {};
+        final SteppedEnvironment environment =
+                new SteppedEnvironment(
+                        new SimDisk(),
+                        clock,
+                        SimRandom.of(1, "member", config.nodeId())::nextLong,
+                        tcp.join(config.self().host(), this::wakeUp)) {
+                    @Override
+                    public long timeMs() {
+                        return 1 + scheduler.nowNs() / 1_000_000;
+                    }
+                };
         final FatalErrorPolicy policy = (id, reason) -> failure = reason;
         if (isHost) {
-            final RaftHost host = RaftHost.launch(environment, config, groupId -> this, policy);
+            final RaftHost host = RaftHost.launch(environment, config, groupId -> machine, policy);
             agents = new SteppedHost(host);
             final var unused = host.create(0, 1, 2, 3);
         } else {
-            agents = SteppedNode.launch(environment, config, this, policy);
+            agents = SteppedNode.launch(environment, config, machine, policy);
         }
         tick();
     }
@@ -88,10 +104,19 @@ final class LoadedMember implements StateMachine {
     }
 
     void stop() {
+        isStopped = true;
         agents.close();
     }
 
+    /** Lets the next turn of the apply thread wait. */
+    void pauseApplyThread(final int seconds) {
+        turnFreeNs = scheduler.nowNs() + seconds * 1_000_000_000L;
+    }
+
     private void tick() {
+        if (isStopped) {
+            return;
+        }
         agents.doSnapshotWork();
         wakeUp();
         scheduler.after(5_000_000, this::tick);
@@ -105,6 +130,9 @@ final class LoadedMember implements StateMachine {
     }
 
     private void cycle() {
+        if (isStopped) {
+            return;
+        }
         final int work = agents.doConsensusWork();
         if (failure != null) {
             throw SimViolation.unexpected(failure);
@@ -126,13 +154,17 @@ final class LoadedMember implements StateMachine {
 
     private void sync() {
         isSyncPlanned = false;
-        agents.doSyncWork();
+        if (!isStopped) {
+            agents.doSyncWork();
+        }
         wakeUp();
     }
 
     private void turn() {
         isTurnPlanned = false;
-        agents.doApplyWork();
+        if (!isStopped) {
+            agents.doApplyWork();
+        }
         turnFreeNs = scheduler.nowNs() + clock.takeSpent();
         wakeUp();
     }

@@ -67,6 +67,18 @@ public final class Features {
         return newest;
     }
 
+    /** Returns whether all members are connected with at least this version of the protocol, and no change of members is under way. */
+    public boolean allSpeak(final int protocolVersion) {
+        final Membership members = raft.membership();
+        for (int slot = 0; slot < members.memberCount(); slot++) {
+            final int memberId = members.memberAt(slot);
+            if (memberId != nodeId && transport.version(memberId) < protocolVersion) {
+                return false;
+            }
+        }
+        return raft.unappliedMembershipIndex() == 0;
+    }
+
     /** Returns whether a peer is known to lack the active command version. */
     public boolean isTooOld(final int peerId, final int activeCommandVersion) {
         return isConnected(peerId) && reports.commandVersionOf(peerId) < activeCommandVersion;

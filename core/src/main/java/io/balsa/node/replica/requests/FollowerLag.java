@@ -116,7 +116,7 @@ public final class FollowerLag implements Part {
             final long usedDistance = raft.lastIndex() - successorIndex;
             mostDistance = Math.min(mostDistance, (double) ((isFar ? 1 : 2) * usedDistance + REPORTED_ENTRIES))
                     + (isFar ? -STEP : STEP) * (double) (index - successorIndex);
-            apply.backlog().onFollowersWork();
+            apply.backlog().onOthersWork();
         }
         lag.follow(apply.appliedIndex(), nowNs);
         successorIndex = index;

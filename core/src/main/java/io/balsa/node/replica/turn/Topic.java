@@ -17,6 +17,7 @@ public enum Topic {
     APPLY,
     REBUILD,
     FOLLOWERS,
+    EVENTS,
     GATE,
     TIMERS,
     /** Last, because listeners must be notified after all other inputs of the core, and before its messages leave. */

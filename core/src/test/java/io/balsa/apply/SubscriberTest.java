@@ -1,0 +1,52 @@
+package io.balsa.apply;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.balsa.apply.Subscriber.Standing;
+import io.balsa.codec.EventBatch;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class SubscriberTest {
+    /** "owes N" and "idle N" are N looks, 100 ms apart, with and without events that need an acknowledgement. */
+    @ParameterizedTest
+    @CsvSource({
+        "owes 20, NEW",
+        "owes 21, STUCK",
+        "older 0; owes 20, READING",
+        "asks 0; owes 20, READING",
+        "asks 0; owes 21, STUCK",
+        "asks 0; owes 300, STUCK",
+        "asks 0; owes 301, ABSENT",
+        "asks 0; idle 999; owes 20, READING",
+        "asks 0; owes 15; asks 1; owes 20, READING",
+        "asks 1; owes 15; asks 1; owes 6, STUCK",
+        "asks 0; owes 999; asks 1; owes 1, READING",
+        "asks 0; owes 999; older 0; owes 20, READING",
+        "asks 0; owes 1; leaderPauses 60; owes 17, READING",
+        "asks 0; owes 1; leaderPauses 60; owes 18, STUCK"
+    })
+    void shouldJudgeAClientOnlyByTheTimeInWhichItOwesAnAcknowledgement(final String story, final Standing expected) {
+        final Subscriber subscriber = new Subscriber();
+        Standing standing = null;
+
+        for (final String step : story.split("; ", -1)) {
+            final String[] words = step.split(" ", -1);
+            final int number = Integer.parseInt(words[1]);
+            switch (words[0]) {
+                case "older" -> subscriber.onTerm(true);
+                case "asks" -> subscriber.onRequest(number);
+                case "leaderPauses" -> subscriber.look(EventBatch.ACK_WEIGHT, TimeUnit.SECONDS.toNanos(number));
+                default -> {
+                    final long weight = EventBatch.ACK_WEIGHT - (words[0].equals("idle") ? 1 : 0);
+                    for (int look = 0; look < number; look++) {
+                        standing = subscriber.look(weight, 100_000_000);
+                    }
+                }
+            }
+        }
+
+        assertThat(standing).isEqualTo(expected);
+    }
+}
