@@ -9,9 +9,9 @@ import org.agrona.DirectBuffer;
 /** Makes those calls to a state machine that lend it memory, and provokes some kinds of {@link Misuse}. */
 final class LendingCalls {
     private final StateMachine machine;
-    private final LentBytes commands;
     private final LentBytes queries;
     private final LentResponses responses;
+    final LentBytes commands;
     final LentBytes records;
 
     LendingCalls(

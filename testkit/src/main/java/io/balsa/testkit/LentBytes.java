@@ -2,16 +2,23 @@ package io.balsa.testkit;
 
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** Lends commands, queries or records to a state machine. During the call, reused memory looks exactly like fresh memory. */
 final class LentBytes {
+    private static final int MOST_RECENT = 64;
+
     private final boolean isReused;
     private final boolean isMoving;
     private final byte garbage;
     private final Map<Integer, byte[]> memoryByLength = new HashMap<>();
+    /** The last content of the memory that was lent since {@link #isSeenBy}. */
+    private final Map<byte[], byte[]> recent = new IdentityHashMap<>();
+
     private final UnsafeBuffer view = new UnsafeBuffer();
     private byte[] memory = {};
 
@@ -31,6 +38,9 @@ final class LentBytes {
         }
         memory = isMoving ? new byte[bytes.length] : memoryByLength.computeIfAbsent(bytes.length, byte[]::new);
         System.arraycopy(bytes, 0, memory, 0, bytes.length);
+        if (recent.size() < MOST_RECENT || recent.containsKey(memory)) {
+            recent.put(memory, bytes);
+        }
         view.wrap(memory);
         return view;
     }
@@ -38,5 +48,18 @@ final class LentBytes {
     /** Called when the call has returned or thrown. */
     void takeBack() {
         Arrays.fill(memory, garbage);
+    }
+
+    /** Returns whether an observation of the state changes when recently lent memory gets its content back. */
+    boolean isSeenBy(final Supplier<?> observation) {
+        final boolean isSeen = !recent.isEmpty()
+                && Contrast.isSteady(observation, () -> {
+                    recent.forEach((lent, bytes) -> System.arraycopy(bytes, 0, lent, 0, bytes.length));
+                    final Object result = observation.get();
+                    recent.keySet().forEach(lent -> Arrays.fill(lent, garbage));
+                    return result;
+                });
+        recent.clear();
+        return isSeen;
     }
 }

@@ -50,9 +50,7 @@ final class LentResponses {
 
     private void takeBack(final byte[] memory, final int length) {
         if (!Arrays.equals(previous, 0, previousBytes.length, previousBytes, 0, previousBytes.length)) {
-            final Misuse misuse = Misuse.KEPT_RESPONSE;
-            throw replicas.fail(
-                    misuse.what + "\n" + misuse.advice, new Loan.LateUse("the buffer has changed after its call"));
+            throw Misuse.KEPT_RESPONSE.fail(replicas, "that buffer has changed after its call");
         }
         usedLength = Math.clamp(length, usedLength, CAPACITY);
         if (isReused) {

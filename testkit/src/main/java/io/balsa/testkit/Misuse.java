@@ -23,11 +23,21 @@ enum Misuse {
             "on a node, they hold parts of other clients' answers; write every byte up to the length. For padding and bit fields, as in SBE,"
                     + " first call response.buffer().setMemory(0, length, (byte) 0)");
 
-    final String what;
-    final String advice;
+    private final String what;
+    private final String advice;
 
     Misuse(final String what, final String advice) {
         this.what = what;
         this.advice = advice;
+    }
+
+    /** Reports this mistake when a run has seen it directly. */
+    AssertionError fail(final Replicas<?, ?, ?> replicas, final String evidence) {
+        return replicas.fail(this + "\nfirst effect: " + evidence, new Loan.LateUse(evidence));
+    }
+
+    @Override
+    public String toString() {
+        return what + "\n" + advice;
     }
 }

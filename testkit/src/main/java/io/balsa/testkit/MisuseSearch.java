@@ -47,6 +47,6 @@ final class MisuseSearch {
     private static AssertionError named(final Misuse misuse, final AssertionError symptom) {
         // The guesses at the end of the symptom would mislead.
         final String effect = String.valueOf(symptom.getMessage()).replaceAll("\n(?!  ).*", "");
-        return new AssertionError(misuse.what + "\n" + misuse.advice + "\nfirst effect: " + effect, symptom);
+        return new AssertionError(misuse + "\nfirst effect: " + effect, symptom);
     }
 }

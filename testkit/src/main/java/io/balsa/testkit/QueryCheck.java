@@ -3,7 +3,6 @@ package io.balsa.testkit;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,8 +10,6 @@ import org.jspecify.annotations.Nullable;
  * and without provocation. An answer may be random or depend on the time, so a difference counts only if it is steady.
  */
 final class QueryCheck {
-    private static final int REPETITIONS = 12;
-
     private final LendingCalls provoking;
     private final LendingCalls sparing;
     private final Replicas<?, ?, ?> replicas;
@@ -28,23 +25,15 @@ final class QueryCheck {
     void check(final byte[] query) {
         final List<byte[]> queries = previous == null ? List.of(query) : List.of(query, previous);
         previous = query;
-        final List<Optional<ByteBuffer>> provoked = askAll(provoking, queries);
-        final List<Optional<ByteBuffer>> spared = askAll(sparing, queries);
-        if (!provoked.equals(spared)
-                && isSteady(provoking, queries, provoked)
-                && isSteady(sparing, queries, spared)
-                && isSteady(provoking, queries, provoked)) {
+        if (Contrast.isSteady(() -> askAll(provoking, queries), () -> askAll(sparing, queries))) {
+            final List<Optional<ByteBuffer>> provoked = askAll(provoking, queries);
+            final List<Optional<ByteBuffer>> spared = askAll(sparing, queries);
             final int wrong = provoked.getFirst().equals(spared.getFirst()) ? 1 : 0;
             throw replicas.fail(
                     "a query has two answers in the same state: " + replicas.queryText(queries.get(wrong))
                             + line(spared.get(wrong)) + line(provoked.get(wrong)),
                     null);
         }
-    }
-
-    private static boolean isSteady(
-            final LendingCalls calls, final List<byte[]> queries, final List<Optional<ByteBuffer>> answers) {
-        return IntStream.range(0, REPETITIONS).allMatch(i -> answers.equals(askAll(calls, queries)));
     }
 
     private static List<Optional<ByteBuffer>> askAll(final LendingCalls calls, final List<byte[]> queries) {

@@ -70,7 +70,7 @@ class ServiceMachine implements SessionStateMachine {
     private final LendingCalls provoking;
     /** For commands. Even nodes provoke nothing, so any three nodes differ if the service misuses memory. */
     private final LendingCalls calls;
-    /** Null if the service never sees a buffer. */
+    /** Null if the service never sees the buffers of a query. */
     private final @Nullable QueryCheck queries;
 
     private final @Nullable SessionStateMachine sessions;
@@ -96,11 +96,10 @@ class ServiceMachine implements SessionStateMachine {
         this.replicas = replicas;
         keys = registers instanceof KeyWatch<?, ?, ?, ?> watch ? watch : null;
         final StateMachine requests = isPrevious ? machine : CheckedAnswers.of(machine, text -> replicas.fail(text, null));
-        final boolean seesBuffers = !(requests instanceof CheckedAnswers);
         provoking = new LendingCalls(requests, replicas.provoked(), nodeId, replicas);
         final LendingCalls sparing = new LendingCalls(requests, Set.of(), nodeId, replicas);
-        calls = seesBuffers && nodeId % 2 == 0 ? sparing : provoking;
-        queries = seesBuffers ? new QueryCheck(provoking, sparing, replicas) : null;
+        calls = nodeId % 2 == 0 ? sparing : provoking;
+        queries = requests instanceof CheckedAnswers ? null : new QueryCheck(provoking, sparing, replicas);
         sessions = machine instanceof SessionStateMachine aware ? aware : null;
     }
 
@@ -250,6 +249,11 @@ class ServiceMachine implements SessionStateMachine {
             replicas.hideFromModel(index);
         }
         final long hash = replicas.isCompared(index) ? hash() : 0;
+        // Without a hash, the replicas need not differ in anything that is compared.
+        if (replicas.isCompared(index) && hash == 0 && calls.commands.isSeenBy(this::sight)) {
+            throw Misuse.KEPT_COMMAND.fail(
+                    replicas, "the snapshot changes with that memory, at or before " + replicas.textAt(index));
+        }
         return new Applied(
                 nodeId, isPrevious, snapshotIndex, failure, result, allBefore, hash, events.hash(), timers.hash());
     }

@@ -23,6 +23,7 @@
  *   LendingCalls     makes the calls, with memory from LentBytes and LentResponses
  *   Loan             fails the run if a borrowed object is used after its call
  *   QueryCheck       asks one replica in both ways
+ *   Contrast         tells a steady difference from chance
  *   MisuseSearch     repeats a failed run, to name the mistake
  * </pre>
  *

@@ -36,10 +36,53 @@ class BorrowedMemoryTest {
                     void keep(final CommittedCommand command) {
                         best.wrap(command.buffer(), command.offset(), Long.BYTES);
                     }
+
+                    @Override
+                    public long stateHash() {
+                        return best.getLong(0);
+                    }
                 }))
                 .startsWith(KEPT + "buffer of a command\n")
                 .contains("copy the bytes", "\nfirst effect: replicas differ", "replay(1)")
                 .doesNotContain("a random number");
+    }
+
+    @Test
+    void shouldNameAKeptCommandThatNoResultShows() {
+        assertThat(reportAbout(() -> new Highest() {
+                    @Override
+                    void keep(final CommittedCommand command) {
+                        best.wrap(command.buffer(), command.offset(), Long.BYTES);
+                    }
+
+                    @Override
+                    void answer(final ResponseWriter response, final long number) {}
+                }))
+                .startsWith(KEPT + "buffer of a command\n")
+                .contains("first effect: the snapshot changes");
+    }
+
+    @Test
+    void shouldNameTheBufferOfATypedCommand() {
+        assertThat(reportAbout(Simulated.cluster(() -> new Counters() {
+                            private DirectBuffer last = new UnsafeBuffer(new byte[3]);
+
+                            @Override
+                            public Long apply(final String name, final CommittedCommand entry) {
+                                final long isRepeated = last.getByte(2) == name.charAt(0) ? 1 : 0;
+                                last = entry.buffer();
+                                counts.put("last", (long) name.charAt(0));
+                                return isRepeated;
+                            }
+
+                            @Override
+                            public void load(final byte[] state) {
+                                super.load(state);
+                                last = new UnsafeBuffer(new byte[] {0, 0, query("last").byteValue()});
+                            }
+                        })
+                        .commands(random -> random.nextBoolean() ? "a" : "b")))
+                .startsWith(KEPT + "buffer of a command\n");
     }
 
     /** As in https://github.com/camunda/camunda/issues/25504: the values are copies, but the keys wrap the command. */
