@@ -33,6 +33,7 @@ nav:
       - docs/build/embedding.md
       - docs/build/clients.md
       - docs/build/services.md
+      - docs/build/buffers.md
       - docs/build/disk.md
       - docs/build/groups.md
       - docs/build/splits.md

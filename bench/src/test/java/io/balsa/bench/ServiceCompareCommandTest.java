@@ -27,7 +27,39 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ServiceCompareCommandTest {
     private static final String CLASS_PATH = System.getProperty("java.class.path");
     private static final String SERVICE = "src/main/java/buffers/Sum.java";
-    private static final String ADDITION = "sum += command";
+
+    private static final String SOURCE = """
+        package buffers;
+
+        import io.balsa.statemachine.*;
+
+        public final class Sum implements StateMachine {
+            private long sum;
+            private Object last;
+
+            public void apply(CommittedCommand command, ResponseWriter response) {
+                %s
+                sum += command.buffer().getLong(command.offset());
+                query(null, 0, 0, response);
+            }
+
+            public void query(org.agrona.DirectBuffer query, int offset, int length, ResponseWriter response) {
+                response.buffer().putLong(0, sum);
+                response.length(8);
+            }
+
+            public StateSnapshot beginSnapshot() {
+                return StateSnapshot.copyOf(sink -> sink.asOutputStream().write(io.balsa.typed.Codec.LONG.encode(sum)));
+            }
+
+            public void loadSnapshot(io.balsa.snapshot.SnapshotSource source) {
+                byte[] bytes = new byte[8];
+                source.read(new org.agrona.concurrent.UnsafeBuffer(bytes), 0, 8);
+                sum = io.balsa.typed.Codec.LONG.decode(bytes);
+            }
+
+            public void close() {}
+        }""";
 
     /** Balsa is not installed in Maven's repository, so the compiler gets it as an argument. */
     private static final String POM = """
@@ -122,12 +154,7 @@ class ServiceCompareCommandTest {
     }
 
     private void plant(final String statement) throws IOException {
-        final String source = Files.readString(Path.of("../examples", SERVICE));
-        assertThat(source).containsOnlyOnce(ADDITION);
-        write(
-                SERVICE,
-                source.replace(ADDITION, statement + ADDITION)
-                        .replace("private long sum;", "private long sum; private Object last;"));
+        write(SERVICE, SOURCE.formatted(statement));
     }
 
     private void compile(final Path source, final String folder) {

@@ -1,0 +1,2 @@
+/** An order book and its client. They work on buffers, so that an order allocates nothing. */
+package orderbook;
