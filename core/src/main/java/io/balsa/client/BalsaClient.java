@@ -1,7 +1,9 @@
 package io.balsa.client;
 
 import io.balsa.client.request.CallbackRequest;
+import io.balsa.client.request.DecodingRequest;
 import io.balsa.client.request.FutureRequest;
+import io.balsa.client.request.Request;
 import io.balsa.client.request.RequestPool;
 import io.balsa.monitoring.Metric;
 import java.time.Duration;
@@ -336,7 +338,45 @@ public final class BalsaClient implements AutoCloseable {
         }
     }
 
+    /**
+     * Reads an object from a borrowed response, on the client's thread.
+     *
+     * @hidden only {@code TypedClient} uses it
+     */
+    @FunctionalInterface
+    public interface ResponseReader<T> {
+        /** Returns the object. */
+        T read(DirectBuffer buffer, int offset, int length);
+    }
+
+    /**
+     * Like {@link #command}, or with a mode like {@link #query}, but takes the array over.
+     *
+     * @hidden only {@code TypedClient} uses it
+     */
+    public byte[] send(final @Nullable ReadMode mode, final byte[] bytes) {
+        checkMayBlock();
+        return get(submit(new FutureRequest(mode, bytes, deadlineNs(), new CompletableFuture<>())));
+    }
+
+    /**
+     * Like {@link #send}, without waiting, and without an array for the response.
+     *
+     * @hidden only {@code TypedClient} uses it
+     */
+    public <T> CompletableFuture<T> sendAsync(
+            final @Nullable ReadMode mode, final byte[] bytes, final ResponseReader<T> reader) {
+        final DecodingRequest<T> request = new DecodingRequest<>(mode, bytes, deadlineNs(), reader);
+        enqueue(request);
+        return request.future();
+    }
+
     private CompletableFuture<byte[]> submit(final FutureRequest request) {
+        enqueue(request);
+        return request.future();
+    }
+
+    private void enqueue(final Request request) {
         final RequestPump target = beginSubmit();
         try {
             if (mustNotWait()) {
@@ -356,7 +396,6 @@ public final class BalsaClient implements AutoCloseable {
         } finally {
             endSubmit(target);
         }
-        return request.future();
     }
 
     private boolean offer(

@@ -1,5 +1,8 @@
 package io.balsa.typed;
 
+import org.agrona.DirectBuffer;
+import org.agrona.MutableDirectBuffer;
+
 /**
  * Encodes the objects of a service as bytes, and decodes them.
  *
@@ -36,4 +39,24 @@ public interface Codec<T> {
      * @throws RuntimeException if the bytes are not a valid encoding
      */
     T decode(byte[] bytes);
+
+    /**
+     * Like {@link #encode}, into a borrowed buffer. Override it to save the array.
+     *
+     * @return length of the encoding. If it is above {@code maxLength}, nothing is written
+     */
+    default int encodeInto(final T value, final MutableDirectBuffer buffer, final int offset, final int maxLength) {
+        final byte[] bytes = encode(value);
+        if (bytes.length <= maxLength) {
+            buffer.putBytes(offset, bytes);
+        }
+        return bytes.length;
+    }
+
+    /** Like {@link #decode}, from a borrowed buffer, which the result must not keep. Override it to save the array. */
+    default T decodeFrom(final DirectBuffer buffer, final int offset, final int length) {
+        final byte[] bytes = new byte[length];
+        buffer.getBytes(offset, bytes);
+        return decode(bytes);
+    }
 }

@@ -8,7 +8,6 @@ import io.balsa.statemachine.StateMachine;
 import java.lang.System.Logger.Level;
 import java.nio.ByteOrder;
 import java.util.concurrent.atomic.AtomicLong;
-import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * The bytes of a command: the command version that it needs, followed by the codec's bytes. The documentation of this package shows the
@@ -30,11 +29,9 @@ final class CommandBytes {
             throw new IllegalArgumentException("the version that the command needs is out of range: version=" + version
                     + "; use 0 to " + StateMachine.MAX_COMMAND_VERSION);
         }
-        final byte[] encoded = codecs.commands().encode(command);
-        final byte[] bytes = new byte[HEAD_LENGTH + encoded.length];
-        final UnsafeBuffer buffer = new UnsafeBuffer(bytes);
-        buffer.putShort(0, (short) version, ByteOrder.LITTLE_ENDIAN);
-        buffer.putBytes(HEAD_LENGTH, encoded);
+        final byte[] bytes = Values.encodeAfter(HEAD_LENGTH, codecs.commands(), command);
+        bytes[0] = (byte) version;
+        bytes[1] = (byte) (version >>> Byte.SIZE);
         return bytes;
     }
 
@@ -51,10 +48,8 @@ final class CommandBytes {
         if (version > entry.version()) {
             throw new CommandRejectedException(RejectionText.ofVersion(version, entry.version()));
         }
-        final byte[] encoded = new byte[entry.length() - HEAD_LENGTH];
-        entry.buffer().getBytes(entry.offset() + HEAD_LENGTH, encoded);
         try {
-            return codecs.commands().decode(encoded);
+            return codecs.commands().decodeFrom(entry.buffer(), entry.offset() + HEAD_LENGTH, entry.length() - HEAD_LENGTH);
         } catch (final Exception e) {
             // Catch checked exceptions, too. A codec that is written in Kotlin, for example, can throw them.
             warn(entry.index(), e);

@@ -1,21 +1,34 @@
 package io.balsa.typed;
 
-import java.nio.ByteOrder;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.agrona.DirectBuffer;
+import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.agrona.sbe.MessageDecoderFlyweight;
+import org.agrona.sbe.MessageEncoderFlyweight;
 
 /**
  * Encodes objects with the classes that Simple Binary Encoding generates.
  *
- * <p>With {@code -Dsbe.java.generate.dtos=true}, the SBE tool makes a class with plain fields for each message:
+ * <p>With {@code -Dsbe.java.generate.interfaces=true}, the codec can reuse the flyweights of the SBE tool. It then allocates only your objects:
  *
  * <pre>{@code
- * Codec<Object> commands = new SbeCodec<>(TransferDecoder.SCHEMA_ID)
- *         .with(TransferDecoder.TEMPLATE_ID, TransferDto.class, TransferDto::bytesWithHeader, TransferDto::decodeFrom)
- *         .with(OpenDecoder.TEMPLATE_ID, OpenDto.class, OpenDto::bytesWithHeader, OpenDto::decodeFrom);
+ * Codec<Command> commands = new SbeCodec<Command>(OpenDecoder.SCHEMA_ID)
+ *         .withFlyweights(Open.class,
+ *                 OpenEncoder::new, (encoder, open) -> encoder.account(open.account()),
+ *                 OpenDecoder::new, decoder -> new Open(decoder.account()));
+ * }</pre>
+ *
+ * <p>With {@code -Dsbe.java.generate.dtos=true}, the tool also makes a class with plain fields for each message:
+ *
+ * <pre>{@code
+ * Codec<Object> commands = new SbeCodec<>(OpenDecoder.SCHEMA_ID)
+ *         .withFlyweights(OpenDto.class, OpenEncoder::new, OpenDto::encodeWith, OpenDecoder::new, OpenDto::new, OpenDto::decodeWith);
  * }</pre>
  *
  * <p>The schema must have the standard message header and little-endian byte order, which are the defaults of SBE.
@@ -23,65 +36,114 @@ import org.agrona.concurrent.UnsafeBuffer;
  * <p>Threading: immutable.
  */
 public final class SbeCodec<T> implements Codec<T> {
-    private static final int HEADER_LENGTH = 8;
-    private static final int TEMPLATE_ID_OFFSET = 2;
-    private static final int SCHEMA_ID_OFFSET = 4;
-    private static final int VERSION_OFFSET = 6;
-
     private final int schemaId;
-    private final Map<Integer, Message<? extends T>> messages;
+    private final List<SbeMessage<? extends T>> messages;
 
     /** Creates a codec that supports no message types yet. */
     public SbeCodec(final int schemaId) {
-        this(schemaId, Map.of());
+        this(schemaId, List.of());
     }
 
-    private SbeCodec(final int schemaId, final Map<Integer, Message<? extends T>> messages) {
+    private SbeCodec(final int schemaId, final List<SbeMessage<? extends T>> messages) {
         this.schemaId = schemaId;
         this.messages = messages;
     }
 
     /**
-     * Returns a codec that supports one more message type.
+     * Returns a codec that supports one more message type. For messages up to 64 KiB, {@link #encodeInto} and {@link #decodeFrom} allocate
+     * only what your functions allocate. These only borrow their flyweight, and must keep neither it nor its buffer.
+     *
+     * @param encode writes the fields. The codec writes the header, and zeros for skipped bytes. It calls the function again
+     *     if its buffer was too small
+     * @param decode returns an object with the fields
+     * @throws IllegalStateException if the bounds checks of Agrona are turned off
+     */
+    public <M extends T, E extends MessageEncoderFlyweight, D extends MessageDecoderFlyweight> SbeCodec<T> withFlyweights(
+            final Class<M> type,
+            final Supplier<E> newEncoder,
+            final BiConsumer<E, M> encode,
+            final Supplier<D> newDecoder,
+            final Function<D, M> decode) {
+        return plus(new SbeFlyweights<>(schemaId, type, newEncoder, encode, newDecoder, decode));
+    }
+
+    /** Like the other {@code withFlyweights}, for a {@code decode} that fills a new object, as the generated {@code decodeWith} does. */
+    public <M extends T, E extends MessageEncoderFlyweight, D extends MessageDecoderFlyweight> SbeCodec<T> withFlyweights(
+            final Class<M> type,
+            final Supplier<E> newEncoder,
+            final BiConsumer<E, M> encode,
+            final Supplier<D> newDecoder,
+            final Supplier<M> newMessage,
+            final BiConsumer<D, M> decode) {
+        return withFlyweights(type, newEncoder, encode, newDecoder, decoder -> {
+            final M message = newMessage.get();
+            decode.accept(decoder, message);
+            return message;
+        });
+    }
+
+    /**
+     * Returns a codec that supports one more message type, with a new array for each message. The decoder may keep its buffer. The generated
+     * methods {@code bytesWithHeader} and {@code decodeFrom} fit.
      *
      * @param encode returns the bytes of a message, including its header
      */
     public <M extends T> SbeCodec<T> with(
             final int templateId, final Class<M> type, final Function<M, byte[]> encode, final Decoder<M> decode) {
-        final Map<Integer, Message<? extends T>> more = new LinkedHashMap<>(messages);
-        more.put(templateId, new Message<>(type, encode, decode));
-        return new SbeCodec<>(schemaId, more);
+        return plus(new SbeMessage.InArrays<>(templateId, type, encode, decode));
+    }
+
+    private SbeCodec<T> plus(final SbeMessage<? extends T> message) {
+        final Map<Integer, SbeMessage<? extends T>> more = new LinkedHashMap<>();
+        messages.forEach(known -> more.put(known.templateId(), known));
+        more.put(message.templateId(), message);
+        return new SbeCodec<>(schemaId, List.copyOf(more.values()));
     }
 
     @Override
     public byte[] encode(final T value) {
-        for (final Message<? extends T> message : messages.values()) {
-            if (message.type.isInstance(value)) {
-                return message.encode(value);
+        return messageOf(value).encode(value);
+    }
+
+    @Override
+    public int encodeInto(final T value, final MutableDirectBuffer buffer, final int offset, final int maxLength) {
+        return messageOf(value).encodeInto(value, buffer, offset, maxLength);
+    }
+
+    @SuppressWarnings("unchecked") // The caller passes only this value to the result.
+    SbeMessage<T> messageOf(final T value) {
+        for (int i = 0; i < messages.size(); i++) {
+            if (messages.get(i).type().isInstance(value)) {
+                return (SbeMessage<T>) messages.get(i);
             }
         }
-        throw new IllegalArgumentException(
-                "the codec has no such message: class=" + value.getClass().getName() + "; add it with SbeCodec.with");
+        throw new IllegalArgumentException("the codec has no such message: class="
+                + value.getClass().getName() + "; add it with SbeCodec.withFlyweights");
     }
 
     @Override
     public T decode(final byte[] bytes) {
-        if (bytes.length < HEADER_LENGTH) {
-            throw new IllegalArgumentException("no SBE message: length=" + bytes.length);
-        }
-        final UnsafeBuffer buffer = new UnsafeBuffer(bytes);
-        final int templateId = field(buffer, TEMPLATE_ID_OFFSET);
-        final Message<? extends T> message = messages.get(templateId);
-        if (field(buffer, SCHEMA_ID_OFFSET) != schemaId || message == null) {
-            throw new IllegalArgumentException(
-                    "the codec does not know this message: schemaId=" + field(buffer, SCHEMA_ID_OFFSET)
-                            + ", templateId=" + templateId + ", expectedSchemaId=" + schemaId);
-        }
-        return message.decode.decode(buffer, HEADER_LENGTH, field(buffer, 0), field(buffer, VERSION_OFFSET));
+        return messageAt(new UnsafeBuffer(bytes), 0, bytes.length).decode(bytes);
     }
 
-    private static int field(final DirectBuffer buffer, final int offset) {
-        return Short.toUnsignedInt(buffer.getShort(offset, ByteOrder.LITTLE_ENDIAN));
+    @Override
+    public T decodeFrom(final DirectBuffer buffer, final int offset, final int length) {
+        return messageAt(buffer, offset, length).decodeFrom(buffer, offset, length);
+    }
+
+    private SbeMessage<? extends T> messageAt(final DirectBuffer buffer, final int offset, final int length) {
+        if (length < SbeMessage.HEADER_LENGTH) {
+            throw new IllegalArgumentException("no SBE message: length=" + length);
+        }
+        final int templateId = SbeMessage.field(buffer, offset + SbeMessage.TEMPLATE_ID_OFFSET);
+        final int foundSchemaId = SbeMessage.field(buffer, offset + SbeMessage.SCHEMA_ID_OFFSET);
+        for (int i = 0; i < messages.size() && foundSchemaId == schemaId; i++) {
+            if (messages.get(i).templateId() == templateId) {
+                return messages.get(i);
+            }
+        }
+        throw new IllegalArgumentException("the codec does not know this message: schemaId=" + foundSchemaId
+                + ", templateId=" + templateId + ", expectedSchemaId=" + schemaId);
     }
 
     /** Reads a message. The generated method {@code decodeFrom} has this signature. */
@@ -95,11 +157,5 @@ public final class SbeCodec<T> implements Codec<T> {
          * @param actingVersion version of the schema that the message was written with
          */
         M decode(DirectBuffer buffer, int offset, int actingBlockLength, int actingVersion);
-    }
-
-    private record Message<M>(Class<M> type, Function<M, byte[]> encode, Decoder<M> decode) {
-        byte[] encode(final Object value) {
-            return encode.apply(type.cast(value));
-        }
     }
 }

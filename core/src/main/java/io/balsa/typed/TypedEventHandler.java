@@ -17,8 +17,6 @@ public interface TypedEventHandler<E> extends EventHandler {
 
     @Override
     default void onEvent(final long number, final DirectBuffer buffer, final int offset, final int length) {
-        final byte[] bytes = new byte[length];
-        buffer.getBytes(offset, bytes);
-        onEvent(number, eventCodec().decode(bytes));
+        onEvent(number, eventCodec().decodeFrom(buffer, offset, length));
     }
 }

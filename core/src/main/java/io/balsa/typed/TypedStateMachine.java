@@ -77,16 +77,14 @@ public interface TypedStateMachine<C, Q, R> extends StateMachine {
     default void apply(final CommittedCommand command, final ResponseWriter response) {
         final Codecs<C, Q, R> codecs = codecs();
         final R result = apply(CommandBytes.decode(codecs, command), command);
-        respond(codecs.results().encode(result), response);
+        respond(codecs.results(), result, response);
     }
 
     @Override
     default void query(final DirectBuffer query, final int offset, final int length, final ResponseWriter response) {
         final Codecs<C, Q, R> codecs = codecs();
-        final byte[] bytes = new byte[length];
-        query.getBytes(offset, bytes);
-        final R result = query(codecs.queries().decode(bytes));
-        respond(codecs.results().encode(result), response);
+        final R result = query(codecs.queries().decodeFrom(query, offset, length));
+        respond(codecs.results(), result, response);
     }
 
     /** {@inheritDoc} By default, it is a hash of the result of {@link #save}. */
@@ -112,10 +110,7 @@ public interface TypedStateMachine<C, Q, R> extends StateMachine {
     @Override
     default void close() {}
 
-    private static void respond(final byte[] result, final ResponseWriter response) {
-        if (result.length <= response.capacity()) {
-            response.buffer().putBytes(0, result);
-        }
-        response.length(result.length);
+    private static <R> void respond(final Codec<R> codec, final R result, final ResponseWriter response) {
+        response.length(codec.encodeInto(result, response.buffer(), 0, response.capacity()));
     }
 }

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class CodecTest {
     @Test
     void shouldEncodeText() {
-        final String text = "día 日 \uD83D\uDE00";
+        final String text = "día 日 \uD83D\uDE00 \uFFFD";
 
         assertThat(Codec.STRING.decode(Codec.STRING.encode(text))).isEqualTo(text);
         assertThat(Codec.STRING.decode(Codec.STRING.encode(""))).isEmpty();

@@ -15,6 +15,7 @@ import io.balsa.testing.Slow;
 import io.balsa.testing.SmallNode;
 import io.balsa.testing.Spin;
 import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -76,6 +77,8 @@ class TypedClientTest {
                 .isInstanceOf(RequestRejectedException.class)
                 .hasMessage("not in the notebook");
         assertThatThrownBy(() -> Spin.join(client.commandAsync(""))).hasCauseInstanceOf(RequestRejectedException.class);
+        assertThat(causeSeenByAHandler(client.commandAsync("")))
+                .isInstanceOf(RequestRejectedException.class);
     }
 
     /** The caller must learn that the command was applied. */
@@ -84,7 +87,13 @@ class TypedClientTest {
         final Codecs<String, String, String> others = new Codecs<>(Codec.STRING, Codec.STRING, new SbeCodec<>(1));
         try (TypedClient<String, String, String> other = new TypedClient<>(BalsaClient.of(node), others)) {
             assertThatThrownBy(() -> other.command("a")).isInstanceOf(ResponseLostException.class);
+            assertThat(causeSeenByAHandler(other.queryAsync("a")))
+                    .isInstanceOf(ResponseLostException.class);
         }
         assertThat(client.query("a")).isEqualTo("a");
+    }
+
+    private static Throwable causeSeenByAHandler(final CompletableFuture<String> future) {
+        return Spin.join(future.handle((_, failure) -> failure.getCause()));
     }
 }
