@@ -184,11 +184,13 @@ final class ClientStories {
         clients.limitRoom(SHORT_BYTES);
         cluster.await("the client gives up the connection", () -> !client.isConnected());
         cluster.connectOnly(1);
-        clients.awaitResult(abandoned, OUTCOME_UNKNOWN);
         cluster.await(
                 "the client stays on its next connection", () -> client.isConnected() && client.leadersFound() == 3);
+        // The refusal of the second command arrives meanwhile, and waits for the result of the first.
+        cluster.pass(MOMENT_MS);
         cluster.connectOnly(1, 2, 3);
         clients.awaitResult(first, OK);
+        clients.awaitResult(abandoned, OUTCOME_UNKNOWN);
         clients.awaitResult(third, OK);
 
         clients.limitRoom(Integer.MAX_VALUE);

@@ -9,6 +9,7 @@ import io.balsa.client.SteppedClients;
 import io.balsa.client.SteppedClients.SteppedCalls;
 import io.balsa.node.NodeSetting;
 import io.balsa.simulation.SimViolation;
+import io.balsa.simulation.cluster.SimClient;
 import io.balsa.simulation.safety.ExactlyOnceChecker;
 import io.balsa.simulation.safety.SessionOrderChecker;
 import io.balsa.simulation.settings.SimSettings;
@@ -196,6 +197,8 @@ final class StoryClients implements ReplyHandler {
             final int offset,
             final int length) {
         SimViolation.require(!isClosed, CLOSE_PROPERTY, "command=%d", sequence);
+        SimViolation.require(
+                sequence == commandResults.size() + 1, SimClient.ORDER_OF_RESULTS, "command=%d", sequence);
         commandResults.put(sequence, status);
         if (closesInHandler) {
             client().offerQuery(new UnsafeBuffer(new byte[1]), 0, 1);
