@@ -18,7 +18,7 @@ final class CopiedState implements StateSnapshot {
 
     private CopiedState() {}
 
-    static CopiedState of(final Content content) {
+    static CopiedState of(final StateWriter content) {
         try {
             return copy(content);
         } catch (final IOException e) {
@@ -30,7 +30,7 @@ final class CopiedState implements StateSnapshot {
         }
     }
 
-    private static CopiedState copy(final Content content) throws IOException {
+    private static CopiedState copy(final StateWriter content) throws IOException {
         final CopiedState copy = new CopiedState();
         content.writeTo((buffer, offset, length) -> {
             Objects.checkFromIndexSize(offset, length, buffer.capacity());
