@@ -7,7 +7,7 @@ import io.balsa.client.request.WaitReason;
 import io.balsa.client.request.WaitTimes;
 import io.balsa.monitoring.TimeHistogram;
 import io.balsa.node.replica.Replica;
-import java.util.Objects;
+import java.util.function.IntSupplier;
 import java.util.function.ToIntFunction;
 import org.agrona.CloseHelper;
 import org.jspecify.annotations.Nullable;
@@ -25,7 +25,7 @@ final class ClientTraffic {
     private static final int LONG_BATCH_BYTES = 256 << 10;
 
     private final @Nullable ClientPort port;
-    private final @Nullable RequestQueues queues;
+    private final @Nullable IntSupplier queues;
     private final IngressRing ingress;
     private final int batch;
     private final int fullBytes;
@@ -46,13 +46,14 @@ final class ClientTraffic {
 
     /**
      * @param port null on a loop without sockets
-     * @param queues null for a sole replica, whose requests wait in the ring
+     * @param queues moves the requests from the ring into the queues of their groups, and returns their number; null for a sole replica, whose
+     *     requests wait in the ring
      * @param batch maximum number of requests per cycle
      */
     ClientTraffic(
             final @Nullable ClientPort port,
             final IngressRing ingress,
-            final @Nullable RequestQueues queues,
+            final @Nullable IntSupplier queues,
             final int batch,
             final TimeHistogram queueTimes,
             final Replicas replicas,
@@ -96,17 +97,12 @@ final class ClientTraffic {
         }
         offeredBytes = ingress.waitingBytes();
         isOverlapping = offeredBytes > 0 && replicas.hasOpenCommands();
-        return queues == null ? 0 : measure(rounds.holdNs(nowNs) > 0 ? 0 : queues.takeIn());
+        return queues == null ? 0 : measure(rounds.holdNs(nowNs) > 0 ? 0 : queues.getAsInt());
     }
 
     /** Passes a batch of requests from the ring to the sole replica. Returns the amount of work. */
     int submit(final Replica replica, final long nowNs) {
         return replica.submit(batchSource, nowNs);
-    }
-
-    /** Passes a batch of requests from the queue of a group to its replica. Returns the amount of work. */
-    int submitQueued(final Slot slot, final long nowNs) {
-        return Objects.requireNonNull(queues).submit(slot, nowNs);
     }
 
     private int takeBatch(final IngressHandler requests) {

@@ -6,6 +6,7 @@ import io.balsa.node.NodeSetting;
 import io.balsa.node.events.GroupEvents;
 import io.balsa.node.replica.Replica;
 import io.balsa.node.settings.PartSettings;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -33,6 +34,7 @@ final class GroupReplicas implements Replicas {
     private final int electionTicks;
     private final boolean isOnlyLoop;
     private BiConsumer<Replica, Throwable> onFailure = (replica, error) -> LangUtil.rethrowUnchecked(error);
+    private @Nullable RequestQueues queues;
     /** The replica that had the last turn. */
     private @Nullable Slot last;
 
@@ -60,6 +62,10 @@ final class GroupReplicas implements Replicas {
     /** Sets the handler that gets each replica that has failed. It must {@link #remove} the replica. */
     void onFailure(final BiConsumer<Replica, Throwable> failureHandler) {
         onFailure = failureHandler;
+    }
+
+    void takeRequestsFrom(final RequestQueues requestQueues) {
+        queues = requestQueues;
     }
 
     Slot newSlot() {
@@ -251,7 +257,7 @@ final class GroupReplicas implements Replicas {
         for (; begun < ready.size(); begun++) {
             final Slot slot = ready.beginTurn(begun);
             try {
-                work += slot.isRunning() ? begin(slot, clients, nowNs) : 0;
+                work += slot.isRunning() ? begin(slot, nowNs) : 0;
             } catch (final Throwable e) {
                 fail(slot, e);
             }
@@ -260,7 +266,7 @@ final class GroupReplicas implements Replicas {
         return submittedWork + work;
     }
 
-    private int begin(final Slot slot, final ClientTraffic clients, final long nowNs) {
+    private int begin(final Slot slot, final long nowNs) {
         if (last != null && last != slot) {
             if (isAlone() && drainDueInNs() != Long.MAX_VALUE) {
                 // It is no longer alone, so it must send the entries that it has held back.
@@ -271,7 +277,7 @@ final class GroupReplicas implements Replicas {
         last = slot;
         int work = 0;
         if (!slot.isDrained) {
-            submittedWork += clients.submitQueued(slot, nowNs);
+            submittedWork += Objects.requireNonNull(queues).submit(slot, nowNs);
             // A callback may have stopped the replica.
             work = slot.isRunning() ? slot.replica().drain(nowNs) : 0;
         }

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntSupplier;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.NanoClock;
 import org.jspecify.annotations.Nullable;
@@ -60,7 +61,7 @@ public final class Loop {
     }
 
     /** See {@link ClientTraffic} for the parameters. */
-    ClientTraffic newTraffic(final @Nullable ClientPort port, final @Nullable RequestQueues queues) {
+    ClientTraffic newTraffic(final @Nullable ClientPort port, final @Nullable IntSupplier queues) {
         return new ClientTraffic(
                 port,
                 ingress,

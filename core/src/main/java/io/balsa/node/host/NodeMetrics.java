@@ -1,12 +1,9 @@
 package io.balsa.node.host;
 
-import io.balsa.apply.ApplyThread;
-import io.balsa.apply.call.CallScratch;
 import io.balsa.apply.call.ServiceCall;
 import io.balsa.client.GatewayCounters;
 import io.balsa.client.Impairment;
 import io.balsa.client.request.WaitReason;
-import io.balsa.consensus.Role;
 import io.balsa.monitoring.Logs;
 import io.balsa.monitoring.Metric;
 import io.balsa.monitoring.TimeHistogram;
@@ -14,9 +11,6 @@ import io.balsa.network.NetworkCounter;
 import io.balsa.network.NetworkCounters;
 import io.balsa.node.NodeStatus;
 import io.balsa.node.replica.Replica;
-import io.balsa.node.status.NodeCounters;
-import io.balsa.node.status.PublishedStatus;
-import io.balsa.node.status.PublishedStatus.Figure;
 import io.balsa.statemachine.StateMemory;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -27,13 +21,13 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.DoubleSupplier;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
 /**
- * Lists the metrics of a node, with their names and help texts. All exporters use this list.
+ * Lists the metrics that nodes and hosts have in common, with their names and help texts. {@code SoleMetrics} and {@code GroupMetrics}
+ * add their own. All exporters use this list.
  *
  * <p>Threading: any thread may read the listed metrics.
  */
@@ -44,39 +38,11 @@ public final class NodeMetrics {
 
     private final Host host;
 
-    private NodeMetrics(final Host host) {
+    NodeMetrics(final Host host) {
         this.host = host;
     }
 
-    static List<Metric> ofNode(
-            final Host host, final NodeStatus status, final Replica replica, final NodeArchive archive) {
-        final NodeMetrics metrics = new NodeMetrics(host);
-        metrics.addCluster(status, replica.status(), replica.counters());
-        metrics.addRequests(replica.applier()::commandCount, replica.applier()::queryCount);
-        metrics.addService(replica.applier()::exceptionCount, replica.applier()::missedEventCount);
-        metrics.addStorage(() -> Stream.of(replica));
-        metrics.addSnapshots(status);
-        metrics.addArchive(archive);
-        return metrics.complete(status);
-    }
-
-    /** Returns the metrics of a host with groups. They are sums, so their number does not grow with the groups. */
-    static List<Metric> ofGroups(final Host host, final NodeStatus process, final Groups groups) {
-        final NodeMetrics metrics = new NodeMetrics(host);
-        final List<CallScratch> threads = Stream.concat(
-                        host.loops().stream()
-                                .map(loop -> loop.services().applyMemory().scratch()),
-                        host.applyThreads().stream().map(ApplyThread::scratch))
-                .toList();
-        metrics.addGroups(groups);
-        metrics.addGroupProblems(groups);
-        metrics.addRequests(sum(threads, CallScratch::commandCount), sum(threads, CallScratch::queryCount));
-        metrics.addService(() -> groups.total(Groups.Total.EXCEPTIONS), () -> groups.total(Groups.Total.MISSED_EVENTS));
-        metrics.addStorage(groups::running);
-        return metrics.complete(process);
-    }
-
-    private List<Metric> complete(final NodeStatus process) {
+    List<Metric> complete(final NodeStatus process) {
         addClients(host.clientPort().counters());
         all.addAll(host.loops().get(0).services().applyMemory().waits().metrics("balsa_wait_", WaitReason.OF_NODE));
         addPeers(host.networkCounters());
@@ -99,147 +65,11 @@ public final class NodeMetrics {
         metrics.addAll(added);
     }
 
-    private void addGroups(final Groups groups) {
-        gauge(
-                "balsa_groups",
-                "Groups that have a replica on this host.",
-                () -> groups.all().count());
-        gauge(
-                "balsa_groups_failed",
-                "Groups whose replica has stopped after an error. The event log says why.",
-                () -> groups.all().filter(group -> group.failure() != null).count());
-        gauge(
-                "balsa_groups_awake",
-                "Groups that do not rest, and so use processor time.",
-                sum(groups.loops(), GroupLoop::awakeCount));
-        counter(
-                "balsa_group_turns_total",
-                "How often a loop has run the steps of a replica.",
-                sum(groups.loops(), loop -> loop.replicas().turnCount()));
-        counter(
-                "balsa_group_core_inputs_total",
-                "Messages and syncs that only the consensus core of a replica has handled, without a turn.",
-                sum(groups.loops(), loop -> loop.replicas().drainCount()));
-        count("balsa_groups_led", "Groups that this host leads.", groups, HostedGroup::leads);
-        counter(
-                "balsa_group_elections_won_total",
-                "How often this host has become the leader of a group.",
-                () -> groups.total(Groups.Total.ELECTIONS));
-        counter(
-                "balsa_channels_shed_total",
-                "How often a client had to send its requests again, because too many were waiting for one group.",
-                sum(groups.loops(), GroupLoop::shedCount));
-        gauge(
-                "balsa_log_collecting",
-                "Shared logs whose older part is being freed.",
-                sum(groups.loops(), loop -> loop.log().isCollecting() ? 1 : 0));
-        counter(
-                "balsa_log_collections_total",
-                "How often the older part of a shared log was freed.",
-                sum(groups.loops(), loop -> loop.log().collections()));
-    }
-
-    private void addGroupProblems(final Groups groups) {
-        gauge(
-                "balsa_groups_without_leader",
-                "Groups of which this host is a member, but knows no leader. Includes those whose replicas have all stopped.",
-                () -> groups.all()
-                        .filter(group -> group.lacksLeader() || group.hasStoppedEverywhere())
-                        .count());
-        gauge(
-                "balsa_groups_lacking_voter",
-                "Groups that this host leads, and of which a voter is stopped, missing or silent.",
-                () -> groups.all()
-                        .filter(group -> group.status().role() == Role.LEADER
-                                && group.failure() == null
-                                && group.lacksVoter(host.config().nodeId()))
-                        .count());
-        count(
-                "balsa_groups_rejecting_writes",
-                "Groups that this host leads, and whose writes fail. /readyz says why.",
-                groups,
-                replica -> replica.status().failsWrites());
-        final Supplier<Stream<Impairment>> impairments =
-                () -> groups.all().flatMap(group -> Stream.ofNullable(group.impairment()));
-        gauge(
-                "balsa_groups_impaired",
-                "Replicas on this host that cannot serve; the status names the causes.",
-                () -> impairments.get().count());
-        addImpairments(impairments);
-        count(
-                "balsa_groups_state_differs",
-                "Groups in which the state of another member differs from that of this host.",
-                groups,
-                replica -> replica.counters().differentStates() > 0);
-        count(
-                "balsa_groups_snapshot_failed",
-                "Groups whose last snapshot has failed. The event log says why.",
-                groups,
-                replica -> replica.status().get(Figure.FAILED_SNAPSHOT_INDEX)
-                        > replica.status().get(Figure.SNAPSHOT_INDEX));
-    }
-
-    private void count(final String name, final String help, final Groups groups, final Predicate<Replica> test) {
-        gauge(name, help, () -> groups.running().filter(test).count());
-    }
-
-    private static <T> DoubleSupplier sum(final List<T> items, final ToLongFunction<T> value) {
+    static <T> DoubleSupplier sum(final List<T> items, final ToLongFunction<T> value) {
         return () -> items.stream().mapToLong(value).sum();
     }
 
-    private void addCluster(final NodeStatus status, final PublishedStatus published, final NodeCounters counters) {
-        gauge(
-                "balsa_is_leader",
-                "1 if this node is the leader, otherwise 0. The sum over all nodes of a cluster is normally 1.",
-                () -> status.role() == Role.LEADER ? 1 : 0);
-        gauge(
-                "balsa_leader_id",
-                "Id of the leader that this node knows, 0 for none. Without a leader, the cluster accepts no writes.",
-                status::leaderId);
-        gauge("balsa_term", "Current term. Each election starts a new one.", status::term);
-        counter(
-                "balsa_role_changes_total",
-                "How often the role, the term or the leader of this node has changed. Frequent changes mean that the"
-                        + " leader or the network is too slow.",
-                counters::roleChanges);
-        counter(
-                "balsa_elections_won_total",
-                "How often this node has become the leader since its start.",
-                counters::termsLed);
-        gauge(
-                "balsa_voters",
-                "Number of members that vote. A majority of them must run.",
-                () -> status.membership().voters().length);
-        gauge("balsa_last_index", "Index of the last entry in the log of this node.", status::lastIndex);
-        gauge(
-                "balsa_commit_index",
-                "Index of the last entry that this node knows to be committed.",
-                status::commitIndex);
-        gauge("balsa_applied_index", "Index of the last entry applied to the state machine.", status::appliedIndex);
-        gauge(
-                "balsa_state_age_seconds",
-                "Time since this node was last up to date, with all committed entries applied."
-                        + " A few milliseconds are normal."
-                        + " It grows while the node catches up, and while it knows no leader.",
-                () -> status.stateAgeNs() / NS_PER_SECOND);
-        gauge(
-                "balsa_state_differs",
-                "Number of members whose state differs from the state of this node, although both have applied the same"
-                        + " entries. It is normally 0. The event log says at which entries the difference began.",
-                counters::differentStates);
-        gauge(
-                "balsa_state_compared_index",
-                "Last index at which the state of this node was compared with that of another member, 0 for none. It"
-                        + " stays 0 if the state machine has no hash, or if computing the hash is too slow.",
-                counters::comparedIndex);
-        gauge(
-                "balsa_writes_rejected",
-                "1 while the writes of this leader fail, for example because the store or a disk is full. /readyz says why.",
-                () -> published.failsWrites() ? 1 : 0);
-        addImpairments(() -> Stream.ofNullable(status.impairment()));
-    }
-
-    private void addImpairments(final Supplier<Stream<Impairment>> current) {
+    void addImpairments(final Supplier<Stream<Impairment>> current) {
         gauge(
                 "balsa_impaired_seconds",
                 "Time for which a replica has been unable to serve, 0 if it can; on a host, the longest such time.",
@@ -252,7 +82,7 @@ public final class NodeMetrics {
                         .count());
     }
 
-    private void addRequests(final DoubleSupplier commands, final DoubleSupplier queries) {
+    void addRequests(final DoubleSupplier commands, final DoubleSupplier queries) {
         counter("balsa_commands_total", "Commands applied to the state machine of this node.", commands);
         counter("balsa_queries_total", "Queries answered by this node.", queries);
         times(
@@ -271,7 +101,7 @@ public final class NodeMetrics {
                 loop -> loop.services().stageTimes().times().applyTimes());
     }
 
-    private void addService(final DoubleSupplier exceptions, final DoubleSupplier missedEvents) {
+    void addService(final DoubleSupplier exceptions, final DoubleSupplier missedEvents) {
         counter("balsa_events_missed_total", "Events that this node has reported to clients as missed.", missedEvents);
         counter(
                 "balsa_apply_exceptions_total",
@@ -298,7 +128,7 @@ public final class NodeMetrics {
         }
     }
 
-    private void addStorage(final Supplier<Stream<Replica>> replicas) {
+    void addStorage(final Supplier<Stream<Replica>> replicas) {
         final LongSupplier freeDiskBytes =
                 host.environment().disk().freeBytes(host.config().dataDirectory());
         times(
@@ -325,36 +155,6 @@ public final class NodeMetrics {
                         .mapToLong(replica -> replica.status().freeStateBytes())
                         .min()
                         .orElseGet(StateMemory::freeBytes));
-    }
-
-    private void addSnapshots(final NodeStatus status) {
-        gauge(
-                "balsa_snapshot_index",
-                "Index of the last entry in the newest snapshot, 0 for none.",
-                status::snapshotIndex);
-        gauge(
-                "balsa_snapshot_failed",
-                "1 if the last snapshot has failed. The event log says why. The log grows until a snapshot succeeds.",
-                () -> status.failedSnapshotIndex() > status.snapshotIndex() ? 1 : 0);
-    }
-
-    private void addArchive(final NodeArchive archive) {
-        gauge(
-                "balsa_archive_failed",
-                "1 while the node cannot write to archive.dir. The event log says why."
-                        + " The node keeps working without the archive.",
-                () -> archive.hasFailed() ? 1 : 0);
-        gauge(
-                "balsa_archive_lag_seconds",
-                "Time since the archive was last up to date, with all entries that this node had applied."
-                        + " Less than a second is normal. It is 0 if archive.dir is not set.",
-                () -> archive.lagNs() / NS_PER_SECOND);
-        counter(
-                "balsa_archive_gaps_total",
-                "Gaps in the archive. A gap arises if entries are deleted from the log before they are archived."
-                        + " The archive cannot restore the state to a point in time within such a gap.",
-                archive::gapCount);
-        gauge("balsa_archive_bytes", "Size of the files of this node in archive.dir.", archive::bytes);
     }
 
     private void addClients(final GatewayCounters clients) {
@@ -428,11 +228,11 @@ public final class NodeMetrics {
                 status::allocatedBytes);
     }
 
-    private void counter(final String name, final String help, final DoubleSupplier value) {
+    void counter(final String name, final String help, final DoubleSupplier value) {
         all.add(new Metric.Counter(name, help, value));
     }
 
-    private void gauge(final String name, final String help, final DoubleSupplier value) {
+    void gauge(final String name, final String help, final DoubleSupplier value) {
         all.add(new Metric.Gauge(name, help, value));
     }
 

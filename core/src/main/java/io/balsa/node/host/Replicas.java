@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Gives the replicas of one loop their ticks and turns, in the steps of the {@link DutyCycle}. A node has a {@link SoleReplica}, and each
- * loop of a host has its {@link GroupReplicas}.
+ * loop of a host has its {@code GroupReplicas}.
  *
  * <p>Threading: the loop.
  */
