@@ -2,7 +2,7 @@ package io.balsa.node;
 
 import io.balsa.monitoring.Callbacks;
 import io.balsa.monitoring.Logs;
-import io.balsa.node.host.HostedGroup;
+import io.balsa.node.groups.HostedGroup;
 import java.util.function.IntConsumer;
 import org.agrona.collections.Int2IntHashMap;
 

@@ -4,7 +4,7 @@ import io.balsa.client.BalsaClient;
 import io.balsa.client.ReadMode;
 import io.balsa.consensus.membership.Membership;
 import io.balsa.consensus.membership.MembershipChange;
-import io.balsa.node.host.HostedGroup;
+import io.balsa.node.groups.HostedGroup;
 import io.balsa.node.replica.Replica;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;

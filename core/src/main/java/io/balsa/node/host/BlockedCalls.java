@@ -129,12 +129,12 @@ public final class BlockedCalls implements Agent {
                 : "a node does nothing else during such a call, so keep it below 100 ms";
     }
 
-    boolean hasApplyThread() {
+    public boolean hasApplyThread() {
         return tellBusy == null;
     }
 
     /** Returns for how long the running call has blocked the node, 0 if the node is not blocked. */
-    long blockedNs() {
+    public long blockedNs() {
         return blockedNs;
     }
 

@@ -1,7 +1,7 @@
 package io.balsa.node.host;
 
 /** The work of a {@link DutyCycle} that belongs to no replica. Threading: that duty cycle. */
-interface Chores {
+public interface Chores {
     void tick(long nowNs);
 
     /** Called before each cycle. */

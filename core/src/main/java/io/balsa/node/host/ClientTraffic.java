@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Threading: the consensus duty cycle.
  */
-final class ClientTraffic {
+public final class ClientTraffic {
     /** A batch of this length takes longer to copy and to write than to begin. */
     private static final int LONG_BATCH_BYTES = 256 << 10;
 

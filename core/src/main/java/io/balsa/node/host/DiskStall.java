@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Threading: the loop ticks, and any thread may read.
  */
-final class DiskStall implements Supplier<@Nullable Impairment> {
+public final class DiskStall implements Supplier<@Nullable Impairment> {
     private final NanoClock clock;
     private final LogSyncAgent sync;
     private final long limitNs;

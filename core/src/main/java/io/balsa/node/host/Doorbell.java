@@ -3,31 +3,31 @@ package io.balsa.node.host;
 import io.balsa.node.Arrivals;
 
 /** Lets other threads wake a loop. It exists before the loop, because the loop's storage needs it. Threading: any thread. */
-final class Doorbell {
+public final class Doorbell {
     private final Arrivals arrivals;
     private volatile boolean isRung;
     private volatile Runnable afterSync = () -> {};
 
-    Doorbell(final Arrivals arrivals) {
+    public Doorbell(final Arrivals arrivals) {
         this.arrivals = arrivals;
     }
 
-    Arrivals arrivals() {
+    public Arrivals arrivals() {
         return arrivals;
     }
 
     /** Asks for one more cycle. The caller must publish the work first. */
-    void ring() {
+    public void ring() {
         isRung = true;
         arrivals.wakeUp();
     }
 
-    boolean isRung() {
+    public boolean isRung() {
         return isRung;
     }
 
     /** Called by the loop before it looks for work. */
-    void clear() {
+    public void clear() {
         if (isRung) {
             isRung = false;
         }
@@ -38,7 +38,7 @@ final class Doorbell {
     }
 
     /** Called on a thread that syncs the log. */
-    void onSynced() {
+    public void onSynced() {
         arrivals.wakeUp();
         afterSync.run();
     }

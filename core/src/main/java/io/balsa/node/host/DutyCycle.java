@@ -139,7 +139,7 @@ public final class DutyCycle implements Agent {
 
     /** Returns the error that has stopped the node, or null. Any thread may call this. */
     @Nullable
-    Throwable stopReason() {
+    public Throwable stopReason() {
         return stopReason;
     }
 

@@ -61,7 +61,7 @@ public final class Loop {
     }
 
     /** See {@link ClientTraffic} for the parameters. */
-    ClientTraffic newTraffic(final @Nullable ClientPort port, final @Nullable IntSupplier queues) {
+    public ClientTraffic newTraffic(final @Nullable ClientPort port, final @Nullable IntSupplier queues) {
         return new ClientTraffic(
                 port,
                 ingress,
@@ -93,7 +93,7 @@ public final class Loop {
                 new CyclePace(config, clock, bell.arrivals()), rest, peers, chores, clients, disk, replicas);
     }
 
-    HostServices services() {
+    public HostServices services() {
         return services;
     }
 
@@ -105,15 +105,15 @@ public final class Loop {
         return storage;
     }
 
-    DiskStall stall() {
+    public DiskStall stall() {
         return stall;
     }
 
-    Doorbell bell() {
+    public Doorbell bell() {
         return bell;
     }
 
-    IngressRing ingress() {
+    public IngressRing ingress() {
         return ingress;
     }
 

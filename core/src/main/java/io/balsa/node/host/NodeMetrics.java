@@ -38,11 +38,11 @@ public final class NodeMetrics {
 
     private final Host host;
 
-    NodeMetrics(final Host host) {
+    public NodeMetrics(final Host host) {
         this.host = host;
     }
 
-    List<Metric> complete(final NodeStatus process) {
+    public List<Metric> complete(final NodeStatus process) {
         addClients(host.clientPort().counters());
         all.addAll(host.loops().get(0).services().applyMemory().waits().metrics("balsa_wait_", WaitReason.OF_NODE));
         addPeers(host.networkCounters());
@@ -65,11 +65,11 @@ public final class NodeMetrics {
         metrics.addAll(added);
     }
 
-    static <T> DoubleSupplier sum(final List<T> items, final ToLongFunction<T> value) {
+    public static <T> DoubleSupplier sum(final List<T> items, final ToLongFunction<T> value) {
         return () -> items.stream().mapToLong(value).sum();
     }
 
-    void addImpairments(final Supplier<Stream<Impairment>> current) {
+    public void addImpairments(final Supplier<Stream<Impairment>> current) {
         gauge(
                 "balsa_impaired_seconds",
                 "Time for which a replica has been unable to serve, 0 if it can; on a host, the longest such time.",
@@ -82,7 +82,7 @@ public final class NodeMetrics {
                         .count());
     }
 
-    void addRequests(final DoubleSupplier commands, final DoubleSupplier queries) {
+    public void addRequests(final DoubleSupplier commands, final DoubleSupplier queries) {
         counter("balsa_commands_total", "Commands applied to the state machine of this node.", commands);
         counter("balsa_queries_total", "Queries answered by this node.", queries);
         times(
@@ -101,7 +101,7 @@ public final class NodeMetrics {
                 loop -> loop.services().stageTimes().times().applyTimes());
     }
 
-    void addService(final DoubleSupplier exceptions, final DoubleSupplier missedEvents) {
+    public void addService(final DoubleSupplier exceptions, final DoubleSupplier missedEvents) {
         counter("balsa_events_missed_total", "Events that this node has reported to clients as missed.", missedEvents);
         counter(
                 "balsa_apply_exceptions_total",
@@ -128,7 +128,7 @@ public final class NodeMetrics {
         }
     }
 
-    void addStorage(final Supplier<Stream<Replica>> replicas) {
+    public void addStorage(final Supplier<Stream<Replica>> replicas) {
         final LongSupplier freeDiskBytes =
                 host.environment().disk().freeBytes(host.config().dataDirectory());
         times(
@@ -228,11 +228,11 @@ public final class NodeMetrics {
                 status::allocatedBytes);
     }
 
-    void counter(final String name, final String help, final DoubleSupplier value) {
+    public void counter(final String name, final String help, final DoubleSupplier value) {
         all.add(new Metric.Counter(name, help, value));
     }
 
-    void gauge(final String name, final String help, final DoubleSupplier value) {
+    public void gauge(final String name, final String help, final DoubleSupplier value) {
         all.add(new Metric.Gauge(name, help, value));
     }
 

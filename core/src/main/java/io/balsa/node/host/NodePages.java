@@ -31,8 +31,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: the thread of the port.
  */
 public final class NodePages {
-    static final int OK = 200;
-    static final int UNAVAILABLE = 503;
+    public static final int OK = 200;
+    public static final int UNAVAILABLE = 503;
     /** A call to the service counts as hanging after this time, unless an election takes longer. */
     private static final long HANGING_NS = TimeUnit.SECONDS.toNanos(10);
 
@@ -83,7 +83,7 @@ public final class NodePages {
     }
 
     /** Returns an error if the call that one thread has made to the service hangs. */
-    static HttpPage callPage(final NodeConfig config, final BlockedCalls blocked) {
+    public static HttpPage callPage(final NodeConfig config, final BlockedCalls blocked) {
         final long blockedNs = blocked.blockedNs();
         final long hangingNs = blocked.hasApplyThread()
                 ? TimeUnit.MILLISECONDS.toNanos(config.get(NodeSetting.APPLY_STALL_MS))
@@ -98,7 +98,7 @@ public final class NodePages {
         return Math.max(HANGING_NS, longestElectionNs(config));
     }
 
-    static HttpPage blockedPage(final BlockedCalls blocked, final long blockedNs) {
+    public static HttpPage blockedPage(final BlockedCalls blocked, final long blockedNs) {
         return HttpPage.plain(
                 UNAVAILABLE,
                 "the node is blocked by its service: call=" + blocked.kind().methods() + ", ms="
@@ -145,11 +145,11 @@ public final class NodePages {
     }
 
     /** Returns whether a replica could stand in for another one: its state is up to date, and no loss keeps it from voting. */
-    static boolean hasCaughtUp(final NodeConfig config, final PublishedStatus status) {
+    public static boolean hasCaughtUp(final NodeConfig config, final PublishedStatus status) {
         return status.isUpToDate(longestElectionNs(config)) && !isRejoining(status);
     }
 
-    static boolean isRejoining(final PublishedStatus status) {
+    public static boolean isRejoining(final PublishedStatus status) {
         final Impairment impairment = status.impairment();
         return impairment != null && impairment.cause() == Impairment.Cause.REJOIN;
     }

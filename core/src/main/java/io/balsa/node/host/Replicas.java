@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Threading: the loop.
  */
-interface Replicas {
+public interface Replicas {
     /** Returns the replica of a group, or null if none runs here. */
     @Nullable
     Replica get(int groupId);

@@ -16,9 +16,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Threading: the thread of the monitoring port.
  */
-record Stalls(Host host) {
+public record Stalls(Host host) {
     /** Returns the pages, with this check added to the probes. */
-    Map<String, Supplier<HttpPage>> addTo(final Map<String, Supplier<HttpPage>> pages) {
+    public Map<String, Supplier<HttpPage>> addTo(final Map<String, Supplier<HttpPage>> pages) {
         final Map<String, Supplier<HttpPage>> all = new HashMap<>(pages);
         all.replaceAll((path, page) -> path.equals("/metrics") ? page : () -> check(page.get()));
         return all;

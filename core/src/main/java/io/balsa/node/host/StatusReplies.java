@@ -25,7 +25,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.function.Supplier;
 
 /** Answers a client's request for the status, with the current values of host and replica. Threading: the consensus duty cycle. */
-final class StatusReplies implements StatusSource {
+public final class StatusReplies implements StatusSource {
     private final NodeConfig config;
     private final Replica replica;
     private final HostServices host;
@@ -34,7 +34,7 @@ final class StatusReplies implements StatusSource {
     private final Supplier<GatewayCounters> clients;
     private final byte[] dataDirectory;
 
-    StatusReplies(
+    public StatusReplies(
             final NodeConfig config,
             final Replica replica,
             final HostServices host,
