@@ -54,6 +54,8 @@
   The header of ClientHello contains the version of the protocol, and a node rejects a version that it does not know. ClientHello
   and ClientRefused never change, so a client can always read the rejection. All other headers contain the version 0.
 
+  A client that has a session ends the body of its ClientHello with the id (int64), so that the leader does not evict that session.
+
   Version 0 reaches group 0, the only group of a RaftNode. Version 1 adds:
 
   * Groups. The body of ClientHello starts with the id of a group (int32), or with -1 for the host itself.

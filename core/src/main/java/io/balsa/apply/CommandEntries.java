@@ -5,6 +5,7 @@ import io.balsa.apply.call.ResponseBuffer;
 import io.balsa.apply.progress.ApplyProgress;
 import io.balsa.apply.share.ApplyTimer;
 import io.balsa.client.ResponseStatus;
+import io.balsa.codec.CommandFrame;
 import io.balsa.codec.sbe.entry.CommandEntryDecoder;
 import io.balsa.codec.sbe.entry.MessageHeaderDecoder;
 import io.balsa.log.LogCursor;
@@ -53,7 +54,7 @@ final class CommandEntries {
         commandEntry.wrapAndApplyHeader(buffer, offset, scratch.header);
         final long sessionId = commandEntry.sessionId();
         final long sequence = commandEntry.sequence();
-        if (timer != null) {
+        if (timer != null && sequence != CommandFrame.KEEP_ALIVE) {
             timer.onCommand(cursor.term(), cursor.index(), sessionId);
         }
 

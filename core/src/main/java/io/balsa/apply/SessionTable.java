@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.BiConsumer;
+import java.util.function.LongPredicate;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.collections.Long2ObjectHashMap;
@@ -242,8 +243,25 @@ public final class SessionTable {
     }
 
     /** Returns whether a session is open. */
-    boolean isOpen(final long sessionId) {
+    public boolean isOpen(final long sessionId) {
         return find(sessionId) != null;
+    }
+
+    /** Returns whether the id of any of this many least recently used sessions passes a test. */
+    public boolean anyOfOldest(final long count, final LongPredicate test) {
+        Session session = ends.newer;
+        for (long left = count; left > 0 && session != ends; left--) {
+            if (test.test(session.id())) {
+                return true;
+            }
+            session = session.newer;
+        }
+        return false;
+    }
+
+    /** Returns whether one more reply could fill half of a limit in bytes. The other half is for the commands that are not applied yet. */
+    public boolean isNear(final long limitBytes) {
+        return limitBytes > 0 && replyBytes() + ReplyStore.storedBytes(maxResponseBytes) > limitBytes / 2;
     }
 
     /** Returns whether a session is open, and has applied no command with this or a later sequence number. */
@@ -332,7 +350,7 @@ public final class SessionTable {
         return maxSessions;
     }
 
-    long maxReplyBytes() {
+    public long maxReplyBytes() {
         return maxReplyBytes;
     }
 

@@ -71,7 +71,7 @@ final class ClientChannel implements NodeLine {
         final HostConnection chosen = hosts.to(address);
         number = chosen.add(this);
         host = chosen;
-        wiring.encoder().hello(sendBuffer(), wiring.cluster().id(), config.groupId());
+        wiring.encoder().hello(sendBuffer(), wiring.cluster().id(), config.groupId(), receiver.sessionId());
         flush(nowNs);
     }
 

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class CommandRequests {
     private static final long NO_SESSION = 0;
-    /** Time between two requests to open a session, if the disk of the leader is full. */
+    /** Time between two requests to open a session, if the leader has no room for it. */
     private static final long ASK_AGAIN_NS = 100_000_000L;
     /**
      * Time after which the client repeats an unanswered request for a session. This is long enough for a leader to notice that it cannot
@@ -77,6 +77,7 @@ final class CommandRequests {
     private boolean isSessionAsked;
     private long askAtNs;
     private boolean isDiskFull;
+    private boolean isSessionDelayed;
     /** Whether some unanswered commands may be too large for this leader: they were checked against the limits of an earlier leader. */
     private boolean isLeaderNew;
 
@@ -124,6 +125,11 @@ final class CommandRequests {
     /** Returns whether the leader refused to open a session because its disk is full. */
     boolean isDiskFull() {
         return isDiskFull;
+    }
+
+    /** Returns whether a new leader opens no session yet, because it would have to evict one. */
+    boolean isSessionDelayed() {
+        return isSessionDelayed;
     }
 
     /** Returns whether a command may have been applied or may still be applied. */
@@ -309,6 +315,7 @@ final class CommandRequests {
     }
 
     void onLeaderLost() {
+        isSessionDelayed = false;
         isDiskFull = false;
     }
 
@@ -329,6 +336,7 @@ final class CommandRequests {
             mostAccepted = Math.min(sessionOpened.window(), config.maxOutstanding());
             sessionBase = requests.next() - 1;
             isDiskFull = false;
+            isSessionDelayed = false;
         } else if (sessionOpened.sessionId() != sessionId) {
             // A repeated request has opened a second session.
             encoder.sessionClose(leader.sendBuffer(), 0, sessionOpened.sessionId());
@@ -345,9 +353,10 @@ final class CommandRequests {
         if (correlationId != openCorrelationId || sessionId != NO_SESSION) {
             return false;
         }
-        if (status == ResponseStatus.DISK_FULL) {
+        if (status == ResponseStatus.DISK_FULL || status == ResponseStatus.CHANGE_DELAYED) {
             // The client stays connected, because this leader still answers queries.
-            isDiskFull = true;
+            isDiskFull = status == ResponseStatus.DISK_FULL;
+            isSessionDelayed = !isDiskFull;
             isSessionAsked = false;
             askAtNs = leader.nowNs() + ASK_AGAIN_NS;
         } else {

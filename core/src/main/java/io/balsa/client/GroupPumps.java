@@ -16,13 +16,16 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The work of a {@link GroupClient}'s thread. It steps the {@link RequestPump} of each group that has a new request, a message or a due
- * timeout. An idle group costs no time.
+ * timeout. An idle group costs no time, except that it follows a new leader once, so that the leader keeps its session.
  *
  * <p>Threading: one thread calls {@link #run}, or {@link #step} repeatedly. Any thread calls {@link #add}, {@link #clusterId} and {@link #close}.
  */
 final class GroupPumps implements Runnable {
     /** Time after which an idle group releases its large buffers. */
     private static final long TRIM_NS = TimeUnit.SECONDS.toNanos(5);
+
+    /** Time after which an idle group looks for a lost leader. Until then, the elections and the groups with requests go first. */
+    private static final long FOLLOW_NS = TimeUnit.MILLISECONDS.toNanos(1200);
 
     /** Shortest time between two searches for due timeouts. A search visits all groups that were used recently. */
     private static final long SCAN_NS = TimeUnit.MILLISECONDS.toNanos(5);
@@ -195,6 +198,8 @@ final class GroupPumps implements Runnable {
         private @Nullable Seat next;
         private boolean isTimed;
         private long dueNs;
+        private boolean isAtRisk;
+        private long followNs;
 
         Seat(final ClientConfig config, final Consumer<RequestPump> onUnused) {
             this.onUnused = onUnused;
@@ -225,7 +230,15 @@ final class GroupPumps implements Runnable {
                 }
                 return;
             }
-            dueNs = pump.isIdle() ? nowNs + TRIM_NS : pump.dueNs();
+            followNs = isAtRisk ? followNs : nowNs + FOLLOW_NS;
+            isAtRisk = pump.isSessionAtRisk();
+            if (!pump.isIdle()) {
+                dueNs = pump.dueNs();
+            } else if (isAtRisk) {
+                dueNs = followNs - pump.dueNs() > 0 ? followNs : pump.dueNs();
+            } else {
+                dueNs = nowNs + TRIM_NS;
+            }
             if (dueNs - clock.nanoTime() <= 0) {
                 run();
                 return;
@@ -239,7 +252,7 @@ final class GroupPumps implements Runnable {
 
         void onDue() {
             isTimed = false;
-            if (!pump.isClosed() && pump.isIdle()) {
+            if (!pump.isClosed() && pump.isIdle() && !isAtRisk) {
                 pump.trim();
                 if (!pump.isConnected()) {
                     onUnused.accept(pump);

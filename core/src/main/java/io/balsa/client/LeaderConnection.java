@@ -20,6 +20,7 @@ final class LeaderConnection extends MemberConnection {
     private static final long LISTEN_NS = 50_000_000L;
 
     private boolean isSearching;
+    private boolean isTurnedAway;
     /** The last list of hosts. A host sends its own before it first denies a group. */
     private List<MemberAddress> listed = List.of();
 
@@ -33,6 +34,16 @@ final class LeaderConnection extends MemberConnection {
             listen(line.stretch(LISTEN_NS));
             listener.onLost();
         }
+    }
+
+    /** Returns whether the group was unknown, or a node had no room for this client, since the last leader was found. */
+    boolean isTurnedAway() {
+        return isTurnedAway;
+    }
+
+    @Override
+    void onCrowded() {
+        isTurnedAway = true;
     }
 
     /** Returns when the search began that ended in the last {@link UnknownGroupException}. */
@@ -85,6 +96,7 @@ final class LeaderConnection extends MemberConnection {
             search.preferMembers(otherMembers);
         }
         isSearching = true;
+        isTurnedAway = false;
         listener.onFound();
     }
 
@@ -132,6 +144,7 @@ final class LeaderConnection extends MemberConnection {
         final List<MemberAddress> silent =
                 isGroupUnknown ? search.onGroupDenied(node(), askedNs(), config.requestTimeoutNs() / 4) : null;
         if (silent != null) {
+            isTurnedAway = true;
             line.onSearchEnded();
             throw new UnknownGroupException((silent.isEmpty() ? "no host" : "no host that answers")
                     + " has the group: groupId=" + Math.max(0, config.groupId()) + ", hosts=" + search.members()

@@ -31,6 +31,9 @@ interface NodeLine extends FrameSink {
         /** Called when the node reports that it is still running a query of this client. */
         void onBusy();
 
+        /** Returns the session to name in the hello, or 0. */
+        long sessionId();
+
         void onWrongPort(WrongPort wrong);
 
         /** Called between two polls, when the host of the last reported leader can be reached again. */

@@ -302,6 +302,11 @@ public final class PipelinedClient implements AutoCloseable {
         return commands.sessionId() != 0 && !leader.isUp();
     }
 
+    /** Returns whether a leader may take the session for abandoned, and a search could prevent that. */
+    boolean isSessionAtRisk() {
+        return isSessionUnreachable() && !leader.isTurnedAway();
+    }
+
     /** Releases the memory that a burst of requests has taken. */
     void trim() {
         leader.line.trim();
@@ -344,6 +349,10 @@ public final class PipelinedClient implements AutoCloseable {
                     + "; make room on the full disks, or check the zones";
         }
         final boolean isIdle = leader.isUp() && commands.size() + queries.size() == 0;
+        if (isIdle && commands.isSessionDelayed()) {
+            return "the sessions are at their limit, and a new leader first waits for their clients: leader="
+                    + leader.address() + ", " + timeout + "; try again in a few seconds";
+        }
         if (isIdle && !commands.isConnected()) {
             return "the leader has not opened a session in time: leader=" + leader.address() + ", " + timeout
                     + "; check that a majority of the nodes can store entries. If commits need two zones,"
@@ -476,6 +485,11 @@ public final class PipelinedClient implements AutoCloseable {
         public void onBacklog(final long currentNs) {
             commands.onProgress();
             queries.onBacklog(currentNs);
+        }
+
+        @Override
+        public long sessionId() {
+            return commands.sessionId();
         }
 
         @Override

@@ -253,6 +253,11 @@ final class RequestPump implements Runnable, ReplyHandler {
         return hasNoRequests() && (client.isConnected() || (config.eventHandler() == null && !holders.wasClosed()));
     }
 
+    /** Returns whether even an idle client should find the leader, because a caller holds its session. */
+    boolean isSessionAtRisk() {
+        return client.isSessionAtRisk() && holders.isHeld();
+    }
+
     private boolean hasNoRequests() {
         return commands.isEmpty()
                 && newCommands.peek() == null

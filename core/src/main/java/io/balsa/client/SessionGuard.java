@@ -32,6 +32,11 @@ public interface SessionGuard {
         LATER
     }
 
+    /** Returns where the port reports which sessions have a connection; null if that is not needed. Any thread may call this. */
+    default @Nullable ConnectedSessions connected() {
+        return null;
+    }
+
     /** Returns false if the guard allows everything. Any thread may call this and {@link #ownerFor}. */
     default boolean hasOwners() {
         return true;

@@ -24,5 +24,11 @@ public final class CommandFrame {
             + MessageHeaderDecoder.ENCODED_LENGTH
             + CommandEntryDecoder.ackedSequenceEncodingOffset();
 
+    /**
+     * The sequence of an empty command that only marks its session as recently used. A leader appends it, and no client may send it. Every
+     * release counts this sequence as acknowledged, and therefore never passes the command to the state machine.
+     */
+    public static final long KEEP_ALIVE = 0;
+
     private CommandFrame() {}
 }

@@ -189,7 +189,16 @@ final class ChannelDispatcher {
         if (version > 0 && hello.limit() + Integer.BYTES > offset + length) {
             return Verdict.BAD;
         }
-        return open(channel, version, version == 0 ? 0 : buffer.getInt(hello.limit(), ByteOrder.LITTLE_ENDIAN));
+        final int sessionOffset = hello.limit() + (version == 0 ? 0 : Integer.BYTES);
+        final long sessionId = sessionOffset + Long.BYTES > offset + length
+                ? GatewayChannel.NO_SESSION
+                : buffer.getLong(sessionOffset, ByteOrder.LITTLE_ENDIAN);
+        final Verdict verdict =
+                open(channel, version, version == 0 ? 0 : buffer.getInt(hello.limit(), ByteOrder.LITTLE_ENDIAN));
+        if (sessionId > 0 && channel.hasGroup()) {
+            channel.group().onReturnOrLoss(channel, sessionId);
+        }
+        return verdict;
     }
 
     private Verdict open(final GatewayChannel channel, final int version, final int groupId) {
@@ -197,7 +206,7 @@ final class ChannelDispatcher {
         channel.usedNs = nowNs;
         final GatewayChannel idle = connections.findChannelToClose(connection, nowNs);
         if (idle != null) {
-            writer.end(idle);
+            writer.refused(idle, RefusalReason.TOO_MANY_CONNECTIONS, "the host has closed the idle channel");
             if (!connection.takesReplies()) {
                 return Verdict.TAKEN;
             }

@@ -25,16 +25,20 @@ final class GatewayChannel {
     private final long number;
     private final long id;
 
-    // GatewayGroup sets these four fields.
+    // GatewayGroup sets these five fields.
     @Nullable
     GatewayGroup group;
 
     int indexInGroup;
     long leadershipVersion;
     long sessionId = NO_SESSION;
+    /** The session that counts as connected because of this channel. A client may only have named it, so it gives no rights. */
+    long heldSessionId = NO_SESSION;
 
     /** The last session that the client has opened on this channel. */
     long openedSessionId = NO_SESSION;
+    /** The request that has opened it. */
+    long openCorrelationId;
 
     /** Whether the client has closed its session before it knew the id. */
     boolean wantsNoSession;

@@ -1,5 +1,6 @@
 package io.balsa.gateway;
 
+import io.balsa.client.ConnectedSessions;
 import io.balsa.client.IngressRing;
 import io.balsa.client.ReplicaLoop;
 import io.balsa.client.ServedGroup;
@@ -99,11 +100,33 @@ final class GatewayGroup {
 
     void remove(final GatewayChannel channel) {
         detach(channel);
+        onReturnOrLoss(channel, GatewayChannel.NO_SESSION);
         channel.group = null;
         final GatewayChannel last = channels.remove(channels.size() - 1);
         if (last != channel) {
             last.indexInGroup = channel.indexInGroup;
             channels.set(last.indexInGroup, last);
+        }
+    }
+
+    /** Records the session of a channel, when its client opens or closes that session. */
+    void hold(final GatewayChannel channel, final long sessionId) {
+        final ConnectedSessions connected = served.guard().connected();
+        if (connected != null && sessionId != GatewayChannel.NO_SESSION) {
+            connected.add(sessionId);
+        }
+        if (connected != null && channel.heldSessionId != GatewayChannel.NO_SESSION) {
+            connected.remove(channel.heldSessionId);
+        }
+        channel.heldSessionId = sessionId;
+    }
+
+    /** Like {@link #hold}, when a client comes back to an open session, or leaves it open. */
+    void onReturnOrLoss(final GatewayChannel channel, final long sessionId) {
+        final ConnectedSessions connected = served.guard().connected();
+        if (connected != null && channel.heldSessionId != sessionId) {
+            hold(channel, sessionId);
+            connected.onChange();
         }
     }
 
@@ -152,6 +175,7 @@ final class GatewayGroup {
         }
         detach(channel);
         channel.sessionId = sessionId;
+        onReturnOrLoss(channel, sessionId);
         if (firstAttached == null) {
             firstAttached = channel;
             return current;

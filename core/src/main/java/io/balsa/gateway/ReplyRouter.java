@@ -91,6 +91,11 @@ final class ReplyRouter implements EgressHandler {
         final boolean isNew = group.noteOpened(connectionId, sessionId);
         final GatewayChannel channel = connections.find(connectionId);
         if (channel != null && !channel.wantsNoSession) {
+            // If the client has repeated its request, it keeps the first session and closes the second.
+            if (channel.heldSessionId == GatewayChannel.NO_SESSION || channel.openCorrelationId != correlationId) {
+                group.hold(channel, sessionId);
+            }
+            channel.openCorrelationId = correlationId;
             channel.openedSessionId = sessionId;
             writer.sessionOpened(channel, correlationId, sessionId, window);
         } else if (isNew) {

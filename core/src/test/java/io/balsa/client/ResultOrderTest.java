@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.stream.IntStream;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -165,6 +166,25 @@ class ResultOrderTest {
         void close() {
             pump.close();
             pump.step();
+        }
+
+        @Test
+        void shouldCompleteFuturesInOrderWhenAnAnswerIsLostAndItsCommandRepeated() {
+            leader.mute = true;
+            submit(1);
+            cluster.runUntil(pump::step, () -> cluster.applied.size() == 1);
+            leader.mute = false;
+            submit(1);
+            cluster.runUntil(pump::step, () -> cluster.applied.size() == 2);
+
+            cluster.elect(0);
+            cluster.step();
+            cluster.elect(1);
+            cluster.runUntil(pump::step, () -> order.size() == 2);
+
+            assertThat(order).containsExactly(0, 1);
+            assertThat(futures).allMatch(future -> future.state() == Future.State.SUCCESS);
+            assertThat(cluster.applied).hasSize(2);
         }
 
         @Test

@@ -314,7 +314,14 @@ final class SteppedCluster implements AutoCloseable {
                 .maxReplyBytes(config.get(NodeSetting.SESSION_REPLY_BYTES))
                 .maxResponseBytes(config.getInt(NodeSetting.MAX_RESPONSE_BYTES))
                 .limit();
-        return Long.parseLong(ask(p -> p.ingress.offerSessionOpen(1, 1, entry, 0, length)));
+        final String answer = ask(p -> p.ingress.offerSessionOpen(1, 1, entry, 0, length));
+        if (answer.equals(ResponseStatus.CHANGE_DELAYED.name())) {
+            // A new leader waits for the clients of earlier sessions, before it evicts one.
+            final long untilNs = nowNs + TimeUnit.SECONDS.toNanos(1);
+            await(() -> nowNs >= untilNs);
+            return open();
+        }
+        return Long.parseLong(answer);
     }
 
     /** Sends a command to a node without waiting for the answer. */
@@ -566,6 +573,10 @@ final class SteppedCluster implements AutoCloseable {
                 final DirectBuffer buffer,
                 final int offset,
                 final int length) {
+            if (correlationId != CHANGE_ID && status == ResponseStatus.CHANGE_DELAYED.code()) {
+                answer = ResponseStatus.CHANGE_DELAYED.name();
+                return;
+            }
             if (correlationId != CHANGE_ID) {
                 throw new AssertionError("refused: status=" + ResponseStatus.of(status));
             }

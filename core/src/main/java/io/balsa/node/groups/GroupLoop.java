@@ -219,7 +219,12 @@ final class GroupLoop implements Chores, Executor {
                 group.id,
                 loop.ingress().forGroup(group.id),
                 front,
-                new SessionOwners(host.config(), host.environment().clock(), replica.applier(), replica.log()),
+                new SessionOwners(
+                        host.config(),
+                        host.environment().clock(),
+                        replica.applier(),
+                        replica.log(),
+                        replica.connectedSessions()),
                 front::isMember,
                 questions));
         // The port has ignored what the replica reported before.

@@ -1,6 +1,7 @@
 package io.balsa.node.replica;
 
 import io.balsa.apply.ApplyAgent;
+import io.balsa.client.ConnectedSessions;
 import io.balsa.client.IngressHandler;
 import io.balsa.consensus.Raft;
 import io.balsa.log.ReplicaLog;
@@ -306,6 +307,10 @@ public final class Replica {
 
     public CommandGate gate() {
         return requests.gate();
+    }
+
+    public ConnectedSessions connectedSessions() {
+        return requests.connectedSessions();
     }
 
     public SnapshotWork snapshots() {

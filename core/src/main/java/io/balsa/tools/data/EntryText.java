@@ -1,5 +1,6 @@
 package io.balsa.tools.data;
 
+import io.balsa.codec.CommandFrame;
 import io.balsa.codec.EntryType;
 import io.balsa.codec.MembershipCodec;
 import io.balsa.codec.PrintableText;
@@ -102,6 +103,9 @@ final class EntryText {
             return PrintableText.bytes(buffer, offset, length);
         }
         command.wrapAndApplyHeader(buffer, offset, header);
+        if (command.sequence() == CommandFrame.KEEP_ALIVE) {
+            return "session=" + command.sessionId() + " keep-alive";
+        }
         final int at = offset + headLength;
         final int commandLength = length - headLength;
         final String what = service.describe(buffer, at, commandLength, isFull);

@@ -78,7 +78,9 @@ final class LossList {
             final long sessionId =
                     command.wrapAndApplyHeader(buffer, offset, header).sessionId();
             sessions.putIfAbsent(sessionId, new SessionSummary(sessionId, "", 0));
-            leftOut.merge(sessionId, 1L, Long::sum);
+            if (command.sequence() != CommandFrame.KEEP_ALIVE) {
+                leftOut.merge(sessionId, 1L, Long::sum);
+            }
         }
     }
 

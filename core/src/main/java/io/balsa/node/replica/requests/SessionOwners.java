@@ -3,6 +3,7 @@ package io.balsa.node.replica.requests;
 import io.balsa.apply.ApplyAgent;
 import io.balsa.apply.OwnedState;
 import io.balsa.apply.SessionUsers;
+import io.balsa.client.ConnectedSessions;
 import io.balsa.client.SessionGuard;
 import io.balsa.log.LogStore;
 import io.balsa.node.NodeConfig;
@@ -21,6 +22,7 @@ public final class SessionOwners implements SessionGuard {
     private final ApplyAgent apply;
     private final LogStore log;
     private final NanoClock clock;
+    private final ConnectedSessions connected;
     /** A leader that cannot reach a majority steps down within this time. */
     private final long stepDownNs;
     /** The highest unknown session id that a client has used. {@code unknownSinceNs} is the time at which a client first used that id. */
@@ -28,7 +30,13 @@ public final class SessionOwners implements SessionGuard {
 
     private long unknownSinceNs;
 
-    public SessionOwners(final NodeConfig config, final NanoClock clock, final ApplyAgent apply, final LogStore log) {
+    public SessionOwners(
+            final NodeConfig config,
+            final NanoClock clock,
+            final ApplyAgent apply,
+            final LogStore log,
+            final ConnectedSessions connected) {
+        this.connected = connected;
         tls = config.tls().mode();
         this.clock = clock;
         stepDownNs = 3 * PartSettings.electionTimeoutNs(config);
@@ -43,6 +51,11 @@ public final class SessionOwners implements SessionGuard {
     @Override
     public @Nullable String ownerFor(final String user) {
         return user.isEmpty() && tls != TlsMode.REQUIRED ? null : user;
+    }
+
+    @Override
+    public ConnectedSessions connected() {
+        return connected;
     }
 
     @Override

@@ -18,6 +18,7 @@ public enum Topic {
     REBUILD,
     FOLLOWERS,
     EVENTS,
+    SESSIONS,
     GATE,
     TIMERS,
     /** Last, because listeners must be notified after all other inputs of the core, and before its messages leave. */
