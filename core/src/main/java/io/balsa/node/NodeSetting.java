@@ -60,11 +60,11 @@ public enum NodeSetting {
     APPLY_BATCH("apply.batch", 1024, 1, 1 << 20, "entries applied per duty cycle"),
     /** Maximum number of unanswered commands per client session. */
     SESSION_WINDOW("session.window", 4096, 1, 1 << 16, "unanswered commands per client session"),
-    /** Maximum number of client sessions. If there are more, the least recently used one is evicted. */
+    /** Maximum number of client sessions. If there are more, one is evicted: first those whose clients are not connected. */
     MAX_SESSIONS("session.max", 1024, 1, 1 << 20, "maximum number of client sessions"),
     /**
-     * Memory for stored replies that clients have not acknowledged. If these replies need more memory, the least recently used session is
-     * evicted.
+     * Memory for stored replies that clients have not acknowledged. If these replies need more memory, a session is evicted, as
+     * for {@link #MAX_SESSIONS}.
      */
     SESSION_REPLY_BYTES("session.reply.bytes", 256 << 20, 64 << 10, 1L << 40, "maximum bytes of stored replies"),
     /**
