@@ -47,9 +47,14 @@ changed() {
   grep -E "$1" <<<"$CHANGED"
 }
 
+# test_files CONDITION...: prints the files of all tests that meet a condition of find.
+test_files() {
+  { find ./{*,*/*}/src/test "$@" 2>/dev/null || true; } | cut -c3- | sort -u
+}
+
 # Prints the files of all test classes.
 all_test_classes() {
-  find ./*/src/test/java ./bench -path '*/src/test/java/*Test.java' | cut -c3- | sort -u
+  test_files -path '*/src/test/java/*Test.java'
 }
 
 # Reads paths, and prints the folders of their Maven modules.
@@ -68,13 +73,10 @@ classes_of() {
 
 # code_of MODULE...: prints patterns for the files of these modules and of the modules that they use, without pages and tests.
 code_of() {
-  local module name all=" $* "
-  while module=${1:-} && shift; do
+  local module
+  for module in $(modules_for all "$@"); do
     echo "^$module/(pom\\.xml|src/(main|fixtures|test/shared)/)"
     [ "$module" != core ] || echo '^(scripts|profiles)/'
-    for name in $(sed -nE 's,.*<artifactId>balsa-([a-z]*)<.*,\1 bench/\1,p; s,.*<artifactId>versus<.*,compare,p' "$module/pom.xml" 2>/dev/null); do
-      [[ $all = *" $name "* || ! -f $name/pom.xml ]] || { all+="$name " && set -- "$@" "$name"; }
-    done
   done
 }
 

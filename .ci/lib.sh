@@ -34,7 +34,7 @@ maven() {
 # Prints the reports that the last maven_tests has written: a row "class FILE SECONDS TESTS FAILED SKIPPED" for each class, a row
 # "test FILE METHOD SECONDS" for each test, and a row "lacks TEST: REASON" for each skipped test.
 read_reports() {
-  find ./*/target/surefire-reports {bench,peers}/*/target/surefire-reports -name 'TEST-*.xml' -newer "$LOGS/tests-began" -exec awk '
+  find ./{*,*/*,*/*/*}/target/surefire-reports -name 'TEST-*.xml' -newer "$LOGS/tests-began" -exec awk '
     function value(name) { return match($0, " " name "=\"[^\"]*") ? substr($0, RSTART + length(name) + 3, RLENGTH - length(name) - 3) : "" }
     function seconds(    text) { text = value("time"); gsub(/,/, "", text); return text }
     /^<testsuite / {
@@ -158,7 +158,7 @@ stage_package() {
   local bare
   need_build || return
   # peers only lists modules. The empty jar that jar:jar makes for it is not shipped.
-  bare=$(find ./*/target ./bench/*/target -maxdepth 1 -name '*.jar' ! -name '*-javadoc.jar' ! -path './peers/*' \
+  bare=$(find ./{*,*/*}/target -maxdepth 1 -name '*.jar' ! -name '*-javadoc.jar' ! -path './peers/*' \
     -exec grep -L META-INF/LICENSE {} + 2>/dev/null)
   [ -z "$bare" ] || { echo "a jar lacks META-INF/LICENSE: jars=${bare//$'\n'/,}; check project.home in its POM" >&2 && return 1; }
   "${LIMIT[@]}" dist/try

@@ -9,7 +9,7 @@ JVM_FLAGS="-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:-UsePerfData"
 for argument; do
   case ${argument#--set=} in
     ranges.*=*)
-      build ranges/target/ranges.jar consensus core rocksdb ranges
+      build ranges/target/ranges.jar
       run_java ranges/target/ranges.jar io.balsa.ranges.tools.RangesSetup "$@"
       ;;
   esac

@@ -130,12 +130,32 @@ is_whole() {
   read -r -n 4 mark < <(tail -c 22 "$1" 2>/dev/null) && [ "$mark" = $'PK\005\006' ]
 }
 
-# is_stale JAR MODULE...: returns whether JAR is missing, incomplete, or older than a source file of these modules.
+# modules_for SCOPES MODULE...: prints the folders of these modules, and of all that they need. The module balsa-NAME is in a folder NAME.
+# With the SCOPES "main", what only tests need is left out; with "all", it is not.
+modules_for() (
+  cd "$BALSA_HOME" || exit
+  local pom poms=()
+  for pom in {*,*/*,*/*/*}/pom.xml; do [ ! -f "$pom" ] || poms+=("$pom"); done
+  awk -v scopes="$1" -v wanted="${*:2}" '
+    function folder_of(pom) { sub(/\/pom\.xml$/, "", pom); return pom }
+    BEGIN { for (at = ARGC - 1; at > 0; at--) { name = folder_of(ARGV[at]); sub(/.*\//, "", name); folder[name] = folder_of(ARGV[at]) } }
+    /<scope>test</ && scopes == "main" { delete needs[last] }
+    { last = "" }
+    /<artifactId>(balsa-|versus<)/ { sub(/.*<artifactId>(balsa-)?/, ""); sub(/<.*/, ""); sub(/^versus$/, "compare"); needs[last = folder_of(FILENAME) " " $0] }
+    END {
+      for (count = split(wanted, queue, " "); done < count; ) {
+        if (seen[module = queue[++done]]++) continue
+        print module
+        for (name in folder) if ((module " " name) in needs) queue[++count] = folder[name]
+      }
+    }' ${poms[@]+"${poms[@]}"} </dev/null
+)
+
+# is_stale JAR: returns whether JAR is missing, incomplete, or older than a source file of its module or of one that this module needs.
 is_stale() {
-  local jar=$BALSA_HOME/$1 module sources=()
-  shift
+  local jar=$BALSA_HOME/$1 module sources=("$BALSA_HOME"/.mvn/*/pom.xml)
   is_whole "$jar" || return 0
-  for module in "$@" .; do
+  for module in $(modules_for main "${1%/target/*}") .; do
     sources+=("$BALSA_HOME/$module/pom.xml" "$BALSA_HOME/$module"/src/{main,fixtures})
   done
   [ -n "$(find "${sources[@]}" -newer "$jar" 2>/dev/null)" ]
@@ -146,8 +166,8 @@ make_target() {
     die "the build folder is not writable: folder=$BALSA_HOME/target, user=$(id -un); make it writable for this user, or use your own checkout"
 }
 
-# build JAR MODULE...: builds JAR from these modules if it is stale. The last module creates it. If two scripts start at the same time,
-# only one builds, provided that the system has flock. A package contains its jars.
+# build JAR: builds JAR if it is stale. If two scripts start at the same time, only one builds, provided that the system has flock.
+# A package contains its jars.
 build() {
   ! is_package || return 0
   is_stale "$@" || return 0
@@ -158,13 +178,13 @@ build() {
       flock 9
       is_stale "$@" || exit 0
     fi
-    local jar=$1 last
-    for last in "${@:2}"; do
+    local jar=$1 module
+    for module in $(modules_for main "${jar%/target/*}"); do
       # Maven keeps its copy of a deleted resource. Deleting a file changes its folder.
-      [ -z "$(find "$BALSA_HOME/$last/src/main/resources" -type d -newer "$BALSA_HOME/$jar" 2>/dev/null)" ] || rm -rf "$BALSA_HOME/$last/target/classes"
+      [ -z "$(find "$BALSA_HOME/$module/src/main/resources" -type d -newer "$BALSA_HOME/$jar" 2>/dev/null)" ] || rm -rf "$BALSA_HOME/$module/target/classes"
     done
     printf 'building %s (up to a minute on two idle cores, longer the first time: Maven downloads what it needs) ...\n' "$jar" >&2
-    run_maven -pl "$last" -am package -Dmaven.test.skip=true \
+    run_maven -pl "${jar%/target/*}" -am package -Dmaven.test.skip=true \
       || die "the build of $jar failed, see above; for the full output: cd '$BALSA_HOME' && mvn package"
   ) 9>"$BALSA_HOME/target/build.lock" || exit_after_build $?
 }
@@ -178,17 +198,14 @@ build_store() {
   for argument; do
     case $argument in --etcd | etcd.*=*) STORE_JAR=$gateway ;; esac
   done
-  case $STORE_JAR in
-    etcd/*) build "$STORE_JAR" consensus core etcd ;;
-    *) build "$STORE_JAR" consensus core ;;
-  esac
+  build "$STORE_JAR"
 }
 
-# are_tests_stale MODULE [NEEDED_MODULE...]: returns whether a source file that the tests of the module need has changed since they were compiled.
+# are_tests_stale MODULE: returns whether a source file that the tests of the module need has changed since they were compiled.
 are_tests_stale() {
-  local list=$BALSA_HOME/$1/target/test-classpath.txt newer module sources=("$BALSA_HOME"/{pom.xml,consensus/{pom.xml,src}})
+  local list=$BALSA_HOME/$1/target/test-classpath.txt newer module sources=("$BALSA_HOME"/{,.mvn/*/}pom.xml)
   [ -f "$list" ] || return 0
-  [ "$1" = consensus ] || for module in core bench/rig "$@"; do sources+=("$BALSA_HOME/$module"/{pom.xml,src}); done
+  for module in $(modules_for all "$1"); do sources+=("$BALSA_HOME/$module"/{pom.xml,src}); done
   newer=$(find "${sources[@]}" -newer "$list" 2>/dev/null | head -n 1)
   [ -n "$newer" ]
 }
@@ -197,11 +214,11 @@ are_tests_stale() {
 # compiled with the tests, so that their help needs no build.
 print_help() {
   case ${2:-} in
-    --help | -h) exec cat "$(find "$BALSA_HOME"/*/src "$BALSA_HOME"/bench/*/src -path "*/resources/help/$1.txt" 2>/dev/null)" ;;
+    --help | -h) exec cat "$(find "$BALSA_HOME"/{*,*/*}/src -path "*/resources/help/$1.txt" 2>/dev/null)" ;;
   esac
 }
 
-# build_tests MODULE [NEEDED_MODULE...]: compiles a module and its tests if they are stale, and sets TEST_CLASSPATH.
+# build_tests MODULE: compiles a module and its tests if they are stale, and sets TEST_CLASSPATH.
 build_tests() {
   if are_tests_stale "$@"; then
     find_maven
@@ -221,7 +238,7 @@ build_tests() {
 
 # build_faults: compiles the fault runs, and sets TEST_CLASSPATH and JVM_FLAGS.
 build_faults() {
-  build_tests bench/faults simulator etcd rocksdb ranges
+  build_tests bench/faults
   JVM_FLAGS="-XX:+UseSerialGC -XX:TieredStopAtLevel=1 $QUIET_FLAGS"
 }
 

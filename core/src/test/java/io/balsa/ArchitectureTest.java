@@ -105,14 +105,13 @@ class ArchitectureTest {
             entry("disk", List.of()),
             entry("gateway", List.of("access", "client", "codec", "link", "monitoring", "tls")),
             entry("link", List.of("codec")),
-            // The log asks StateMemory for the limit of direct memory.
-            entry("log", List.of("codec", "disk", "monitoring", "statemachine")),
+            entry("log", List.of("codec", "disk", "monitoring", "pool")),
             entry("monitoring", List.of()),
             // Only bytes: every rule about the messages is in consensus, where the explorer checks it.
             entry("network", List.of("codec", "link", "monitoring", "tls")),
             entry("pool", List.of()),
             entry("snapshot", List.of("codec", "consensus", "disk")),
-            entry("statemachine", List.of("access", "monitoring", "snapshot")),
+            entry("statemachine", List.of("access", "monitoring", "pool", "snapshot")),
             entry("tls", List.of("disk", "monitoring")),
             entry("typed", List.of("client", "monitoring", "snapshot", "statemachine")),
             entry(

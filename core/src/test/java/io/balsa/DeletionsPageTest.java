@@ -2,12 +2,12 @@ package io.balsa;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.testing.Checkout;
 import io.balsa.testing.Slow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -23,14 +23,12 @@ class DeletionsPageTest {
     void shouldNameEachClassThatDeletesFiles(final String module) throws IOException {
         // FileDisk only executes the calls of the others.
         final String page = Files.readString(CHECKLIST) + "`FileDisk`";
-        try (Stream<Path> files = Files.walk(Path.of("..", module, "src/main/java"))) {
-            for (final Path file : files.filter(Files::isRegularFile).toList()) {
-                final String name = file.getFileName().toString().replace(".java", "");
-                assertThat(page.contains("`" + name + "`")
-                                || !DELETES.matcher(Files.readString(file)).find())
-                        .as("%s deletes or replaces files; add it to %s, with its proof", name, CHECKLIST)
-                        .isTrue();
-            }
+        for (final Path file : Checkout.sources(module)) {
+            final String name = file.getFileName().toString().replace(".java", "");
+            assertThat(page.contains("`" + name + "`")
+                            || !DELETES.matcher(Files.readString(file)).find())
+                    .as("%s deletes or replaces files; add it to %s, with its proof", name, CHECKLIST)
+                    .isTrue();
         }
     }
 }

@@ -9,6 +9,7 @@ import com.sun.source.tree.CompilationUnitTree;
 import com.sun.source.tree.Tree;
 import com.sun.source.tree.VariableTree;
 import com.sun.source.util.JavacTask;
+import io.balsa.testing.Checkout;
 import io.balsa.testing.Slow;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,7 +17,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import javax.lang.model.element.Modifier;
 import javax.tools.JavaCompiler;
 import javax.tools.StandardJavaFileManager;
@@ -91,12 +91,11 @@ class ReleasedApiTest {
     }
 
     private static List<Path> sourcesOf(final List<String> names) throws IOException {
-        try (Stream<Path> modules = Files.list(ROOT)) {
-            return modules.flatMap(module -> names.stream()
-                            .map(name -> module.resolve("src/main/java/" + name.replace('.', '/') + ".java")))
-                    .filter(Files::exists)
-                    .toList();
-        }
+        return Checkout.modules().stream()
+                .flatMap(module ->
+                        names.stream().map(name -> module.resolve("src/main/java/" + name.replace('.', '/') + ".java")))
+                .filter(Files::exists)
+                .toList();
     }
 
     private static List<String> publicRecordsIn(final List<Path> sources) throws IOException {

@@ -3,6 +3,7 @@ package io.balsa;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
+import io.balsa.testing.Checkout;
 import io.balsa.testing.Slow;
 import java.io.IOException;
 import java.nio.charset.Charset;
@@ -25,7 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Runs the scripts in directories as users may have them. A fake Java prints its arguments. */
 @Slow
 class ScriptsTest {
-    private static final Path SCRIPTS = Path.of("").toAbsolutePath().resolveSibling("scripts");
+    private static final Path SCRIPTS = Checkout.ROOT.resolve("scripts");
     /** The last bytes of a jar. {@code lib.sh} accepts a file with these bytes as complete. */
     private static final byte[] WHOLE = {'P', 'K', 5, 6, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0};
 
@@ -64,9 +65,10 @@ class ScriptsTest {
                 Files.copy(script, home.resolve("scripts").resolve(script.getFileName()));
             }
         }
-        for (final String module : List.of("compare", "consensus", "core", "simulator", "bench", "bench/rig")) {
-            Files.createDirectories(home.resolve(module).resolve("target"));
-            Files.writeString(home.resolve(module).resolve("pom.xml"), "");
+        for (final Path module : Checkout.modules()) {
+            final Path copy = home.resolve(Checkout.ROOT.relativize(module));
+            Files.createDirectories(copy.resolve("target"));
+            Files.copy(module.resolve("pom.xml"), copy.resolve("pom.xml"));
         }
         Files.writeString(home.resolve("pom.xml"), "");
         Files.writeString(home.resolve("consensus/target/test-classpath.txt"), "classes of the tests");
@@ -201,6 +203,7 @@ class ScriptsTest {
         "simulate, consensus, true",
         "simulate, core, true",
         "explore, consensus, true",
+        "cluster, bench/rig, false",
         "explore, core, false"
     })
     void shouldBuildAgainOnlyWhenAModuleThatItNeedsHasChanged(

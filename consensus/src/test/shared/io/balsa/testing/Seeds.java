@@ -38,7 +38,7 @@ public final class Seeds {
         } catch (final AssertionError | RuntimeException failure) {
             throw new AssertionError(
                     "failed: seed=" + seed + "; replay with: mvn test -pl "
-                            + Path.of("").toAbsolutePath().getFileName()
+                            + Checkout.ROOT.relativize(Path.of("").toAbsolutePath())
                             + " -am -Dtest=" + test.getSimpleName()
                             + " -Dbalsa.thorough=true -Dbalsa.seed=" + seed + System.lineSeparator()
                             + failure.getMessage(),

@@ -1,4 +1,4 @@
-/** Memory and permits that the replicas of a host share. A replica holds them only while it has work. */
+/** Memory and permits that the replicas of a process share. A replica holds them only while it has work. */
 @NullMarked
 package io.balsa.pool;
 

@@ -1,11 +1,7 @@
 package io.balsa.statemachine;
 
-import com.sun.management.HotSpotDiagnosticMXBean;
-import com.sun.management.OperatingSystemMXBean;
 import io.balsa.monitoring.Logs;
-import java.lang.management.BufferPoolMXBean;
-import java.lang.management.ManagementFactory;
-import java.lang.management.MemoryType;
+import io.balsa.pool.DirectMemory;
 import java.nio.ByteBuffer;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
@@ -33,16 +29,6 @@ public final class StateMemory implements AutoCloseable {
 
     private static final FreedMemory FREED = new FreedMemory();
 
-    /** A busy Java needs up to this much for code, classes, threads and its compiler, however small the container is. */
-    private static final long JAVA_BYTES = 96 << 20;
-    /** One sixteenth of the machine's memory is reserved besides, for the allocator's waste and for the page cache. */
-    private static final int SHARE_FOR_JAVA = 16;
-    /**
-     * The state may use a quarter of the machine's memory, even if a full heap would leave less than a quarter free. The heap and the
-     * state together could then exceed the memory of the machine. This is rare, because few programs fill such a large heap.
-     */
-    private static final int LEAST_SHARE = 4;
-
     private static final AtomicBoolean HAS_WARNED = new AtomicBoolean();
 
     private static volatile boolean ranOut;
@@ -57,7 +43,7 @@ public final class StateMemory implements AutoCloseable {
      * @param bytes length, at least 1
      */
     public StateMemory(final int bytes) {
-        Limit.update();
+        DirectMemory.update();
         FREED.makeRoom(freeBytes() - bytes);
         direct = allocateDirect(bytes);
         if (direct == null) {
@@ -71,12 +57,13 @@ public final class StateMemory implements AutoCloseable {
 
     /** A member must take committed data, also from a leader with more memory. Linux would kill it without a message. */
     private static void warnIfOutgrown() {
-        if (Limit.currentBytes < Limit.SET_BYTES && freeBytes() < 0 && !HAS_WARNED.getAndSet(true)) {
+        if (DirectMemory.currentBytes() < DirectMemory.SET_BYTES && freeBytes() < 0 && !HAS_WARNED.getAndSet(true)) {
             Logs.named("io.balsa.node")
                     .log(
                             System.Logger.Level.WARNING,
                             "the state has outgrown its memory, so Linux may kill this process: bytes="
-                                    + Limit.MACHINE_BYTES + ", bytes for the state=" + Limit.currentBytes
+                                    + DirectMemory.MACHINE_BYTES + ", bytes for the state="
+                                    + DirectMemory.currentBytes()
                                     + "; give the machine or the container more memory");
         }
     }
@@ -129,26 +116,12 @@ public final class StateMemory implements AutoCloseable {
      * machine or the container does not have that much memory.
      */
     public static long limitBytes() {
-        return Limit.BYTES;
-    }
-
-    /**
-     * Computes how much memory outside the heap the process may use on this machine. With a higher limit, Linux could kill the process for
-     * lack of memory, and kill it again after each restart.
-     *
-     * @param setBytes limit of the JVM
-     * @param heapBytes maximum size of the heap
-     * @param machineBytes memory of the machine or of the container
-     * @param javaBytes what heap and code have taken so far. The code costs the state nothing while it fits into the unused part of the heap's room
-     */
-    static long limit(final long setBytes, final long heapBytes, final long machineBytes, final long javaBytes) {
-        final long restBytes = machineBytes - Math.max(heapBytes, javaBytes) - machineBytes / SHARE_FOR_JAVA;
-        return Math.min(setBytes, Math.max(restBytes, machineBytes / LEAST_SHARE));
+        return DirectMemory.BYTES;
     }
 
     /** Returns the memory of the machine or of the container, in bytes. */
     public static long machineBytes() {
-        return ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getTotalMemorySize();
+        return DirectMemory.machineBytes();
     }
 
     /**
@@ -156,7 +129,7 @@ public final class StateMemory implements AutoCloseable {
      * memory above the limit. In a small container, up to 96 MiB for Java's code count as used once the heap has been nearly full.
      */
     public static long freeBytes() {
-        return Limit.currentBytes - Limit.DIRECT_BUFFERS.getMemoryUsed() - BEYOND.get();
+        return DirectMemory.currentBytes() - DirectMemory.usedBytes() - BEYOND.get();
     }
 
     /** Releases the block. Further calls have no effect. */
@@ -172,50 +145,8 @@ public final class StateMemory implements AutoCloseable {
         } else {
             BufferUtil.free(direct);
         }
-        Limit.update();
+        DirectMemory.update();
         FREED.add(buffer.capacity());
         FREED.makeRoom(freeBytes());
-    }
-
-    /** The limit for memory outside the heap. It is computed at its first use, when a node starts. */
-    private static final class Limit {
-        static final BufferPoolMXBean DIRECT_BUFFERS =
-                ManagementFactory.getPlatformMXBeans(BufferPoolMXBean.class).stream()
-                        .filter(pool -> pool.getName().equals("direct"))
-                        .findFirst()
-                        .orElseThrow();
-        static final long HEAP_BYTES = Runtime.getRuntime().maxMemory();
-        static final long MACHINE_BYTES = machineBytes();
-        static final long SET_BYTES = setBytes();
-        static final long BYTES = limit(SET_BYTES, HEAP_BYTES, MACHINE_BYTES, 0);
-        static volatile long currentBytes = BYTES;
-
-        private Limit() {}
-
-        private static long setBytes() {
-            final long set = Long.parseLong(ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class)
-                    .getVMOption("MaxDirectMemorySize")
-                    .getValue());
-            return set > 0 ? set : HEAP_BYTES;
-        }
-
-        /** Measures Java, unless the machine has room for the most that it takes. */
-        static void update() {
-            if (limit(BYTES, HEAP_BYTES, MACHINE_BYTES, HEAP_BYTES + JAVA_BYTES) < BYTES) {
-                // Threads, symbols and the compiler are in no pool, and take about as much as code and classes.
-                final long javaBytes = Math.min(HEAP_BYTES, touchedBytes(MemoryType.HEAP))
-                        + Math.min(JAVA_BYTES, 2 * touchedBytes(MemoryType.NON_HEAP));
-                currentBytes = limit(BYTES, HEAP_BYTES, MACHINE_BYTES, javaBytes);
-            }
-        }
-
-        /** The operating system provides a page when it is first used, and takes it back when its pool shrinks. */
-        private static long touchedBytes(final MemoryType type) {
-            return ManagementFactory.getMemoryPoolMXBeans().stream()
-                    .filter(pool -> pool.getType() == type)
-                    .mapToLong(pool -> Math.min(
-                            pool.getPeakUsage().getUsed(), pool.getUsage().getCommitted()))
-                    .sum();
-        }
     }
 }

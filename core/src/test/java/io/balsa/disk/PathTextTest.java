@@ -2,13 +2,13 @@ package io.balsa.disk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.testing.Checkout;
 import io.balsa.testing.Slow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -31,12 +31,8 @@ class PathTextTest {
     @Test
     void shouldLeaveTheNamesOfScriptsInMessagesToThisClass() throws IOException {
         final List<String> lines = new ArrayList<>();
-        for (final String module : List.of("core", "etcd", "ranges", "rocksdb", "compare")) {
-            try (Stream<Path> files = Files.walk(Path.of("..", module, "src", "main", "java"))) {
-                for (final Path file : files.filter(Files::isRegularFile).toList()) {
-                    lines.addAll(file.endsWith("PathText.java") ? List.of() : Files.readAllLines(file));
-                }
-            }
+        for (final Path file : Checkout.sources("core", "etcd", "ranges", "rocksdb", "compare")) {
+            lines.addAll(file.endsWith("PathText.java") ? List.of() : Files.readAllLines(file));
         }
 
         assertThat(lines).isNotEmpty().noneMatch(line -> line.matches("[^*]*\"(?!In a checkout)[^\"]*scripts/.*"));

@@ -2,6 +2,7 @@ package io.balsa.example;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.testing.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -73,16 +74,19 @@ class ReadmeTest {
     /** The page writes a package and a colon, and then classes of exactly this package. */
     @Test
     void shouldNameThePackageOfEachClassInTheArchitecture() throws IOException {
+        final List<Path> sources = Checkout.sourceFolders("consensus", "core", "etcd", "ranges");
         final Pattern name = Pattern.compile("(module )?`([a-z.]+)`:|`([A-Z]\\w+)(?:\\.(\\w+))?`");
         for (final String line : Files.readAllLines(ROOT.resolve("docs/architecture.md"))) {
             final Matcher names = name.matcher(line);
             Path folder = null;
             while (names.find()) {
                 if (names.group(2) != null) {
-                    final String library = names.group(2).startsWith("consensus") ? "consensus" : "core";
-                    final String module = names.group(1) == null ? library : names.group(2);
-                    folder = ROOT.resolve(
-                            module + "/src/main/java/io/balsa/" + names.group(2).replace('.', '/'));
+                    final String path = "io/balsa/" + names.group(2).replace('.', '/');
+                    folder = sources.stream()
+                            .map(root -> root.resolve(path))
+                            .filter(Files::exists)
+                            .findFirst()
+                            .orElse(Path.of(path));
                 } else if (folder != null) {
                     final Path source = folder.resolve(names.group(3) + ".java");
                     assertThat(source).as(line).exists();

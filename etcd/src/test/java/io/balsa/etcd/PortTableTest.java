@@ -16,6 +16,7 @@ import io.balsa.etcd.PortTable.Settings;
 import io.balsa.kv.KvClient;
 import io.balsa.kv.KvRights;
 import io.balsa.node.NodeConfig;
+import io.balsa.testing.Checkout;
 import io.balsa.testing.Slow;
 import io.balsa.testing.Thorough;
 import io.balsa.tls.TlsConfig;
@@ -75,15 +76,11 @@ final class PortTableTest {
         final Set<String> expected = new TreeSet<>(Set.of("FreePorts", "TlsListener", "TlsSocket"));
         Stream.of(Port.values()).forEach(port -> expected.add(port.listener));
         final Set<String> found = new TreeSet<>();
-        for (final String module : List.of("core", "etcd", "ranges", "rocksdb", "micrometer")) {
-            try (Stream<Path> files = Files.walk(Path.of("..", module, "src/main/java"))) {
-                for (final Path file : files.filter(Files::isRegularFile).toList()) {
-                    if (Pattern.compile("\\.bind\\(|new ServerSocket\\(|HttpServer\\.create")
-                            .matcher(Files.readString(file))
-                            .find()) {
-                        found.add(file.getFileName().toString().replace(".java", ""));
-                    }
-                }
+        for (final Path file : Checkout.sources("core", "etcd", "ranges", "rocksdb", "micrometer")) {
+            if (Pattern.compile("\\.bind\\(|new ServerSocket\\(|HttpServer\\.create")
+                    .matcher(Files.readString(file))
+                    .find()) {
+                found.add(file.getFileName().toString().replace(".java", ""));
             }
         }
 

@@ -7,6 +7,7 @@ import io.balsa.consensus.explorer.Mutant;
 import io.balsa.rig.Child;
 import io.balsa.rig.JavaProgram;
 import io.balsa.rig.Shell;
+import io.balsa.testing.Checkout;
 import io.balsa.testing.Thorough;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -40,9 +41,7 @@ class PlantedBugsTest {
                 .doesNotThrowAnyException();
         new Mutant(
                         HOME.resolve(bug + ".patch"),
-                        HOME.resolve("consensus/src/main/java"),
-                        HOME.resolve("core/src/main/java"),
-                        HOME.resolve("ranges/src/main/java"))
+                        Checkout.sourceFolders("consensus", "core", "ranges").toArray(Path[]::new))
                 .writeTo(folder.resolve("classes"));
         final JavaProgram program = JavaProgram.of(FaultsCommand.class, system, "--seconds", "60", "--seed", "1");
         final List<Path> classPath = new ArrayList<>(program.classPath());

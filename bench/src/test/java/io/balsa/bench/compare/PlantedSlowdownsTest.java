@@ -15,6 +15,7 @@ import io.balsa.compare.environment.EnvironmentReader;
 import io.balsa.compare.fork.Arm;
 import io.balsa.compare.report.comparison.ComparisonReport;
 import io.balsa.compare.report.comparison.Standing;
+import io.balsa.testing.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -64,7 +65,10 @@ class PlantedSlowdownsTest {
         }
 
         String source() throws IOException {
-            return Files.readString(Path.of("../core/src/main/java/io/balsa", file + ".java"));
+            return Files.readString(Checkout.sources("core").stream()
+                    .filter(source -> source.endsWith("io/balsa/" + file + ".java"))
+                    .findFirst()
+                    .orElseThrow());
         }
     }
 

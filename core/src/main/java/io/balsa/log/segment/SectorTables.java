@@ -1,7 +1,7 @@
 package io.balsa.log.segment;
 
 import io.balsa.log.format.SectorTable;
-import io.balsa.statemachine.StateMemory;
+import io.balsa.pool.DirectMemory;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -72,7 +72,7 @@ final class SectorTables {
         loans.forEach(loan -> loan.segment.sectors(null));
         loans.clear();
         fileLength = length;
-        mostLoans = Math.min(MOST_LOANS, StateMemory.limitBytes() / MEMORY_PART / SectorTable.lengthBytes(length));
+        mostLoans = Math.min(MOST_LOANS, DirectMemory.BYTES / MEMORY_PART / SectorTable.lengthBytes(length));
     }
 
     SectorTable next() {

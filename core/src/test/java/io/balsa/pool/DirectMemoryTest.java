@@ -1,4 +1,4 @@
-package io.balsa.statemachine;
+package io.balsa.pool;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -6,7 +6,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class StateMemoryTest {
+class DirectMemoryTest {
     /** All values are in megabytes. Java has used all of its heap. */
     @ParameterizedTest
     @CsvSource({
@@ -19,14 +19,14 @@ class StateMemoryTest {
     })
     void shouldStayBelowTheMemoryOfTheMachine(
             final long set, final long heap, final long machine, final long expected) {
-        assertThat(StateMemory.limit(set << 20, heap << 20, machine << 20, (heap + 96) << 20))
+        assertThat(DirectMemory.limit(set << 20, heap << 20, machine << 20, (heap + 96) << 20))
                 .isEqualTo(expected << 20);
     }
 
     @ParameterizedTest
     @CsvSource({"512, 0, 224", "512, 150, 224", "512, 256, 224", "512, 257, 223", "512, 352, 128", "1024, 200, 704"})
     void shouldTakeTheRoomForCodeFromTheUnusedHeapFirst(final long machine, final long java, final long expected) {
-        assertThat(StateMemory.limit(4096L << 20, 256 << 20, machine << 20, java << 20))
+        assertThat(DirectMemory.limit(4096L << 20, 256 << 20, machine << 20, java << 20))
                 .isEqualTo(expected << 20);
     }
 
@@ -36,7 +36,7 @@ class StateMemoryTest {
     void shouldLeaveRoomForJavaInASmallContainer(final long machine) {
         final long heap = 256;
 
-        final long limit = StateMemory.limit(4096L << 20, heap << 20, machine << 20, (heap + 96) << 20) >> 20;
+        final long limit = DirectMemory.limit(4096L << 20, heap << 20, machine << 20, (heap + 96) << 20) >> 20;
 
         assertThat(machine - heap - limit).isGreaterThanOrEqualTo(128);
     }
