@@ -132,7 +132,7 @@ public final class PeerReports implements IndexReportHandler, Part {
     public void connect(final PeerPublisher newPeers) {
         peers = newPeers;
         newPeers.withholdPayloadsFrom(this::isWitness);
-        newPeers.barUnprovenWitnesses(this);
+        newPeers.barUnprovenWitnesses(this::isUnprovenWitness);
     }
 
     /** Sets the owner of the keys, null for none. Called before the first duty cycle. */
