@@ -1,5 +1,7 @@
 package io.balsa.apply;
 
+import io.balsa.pool.BufferPool;
+
 /**
  * How much the agents of a loop do at once, and which memory each of them keeps.
  *
@@ -19,18 +21,34 @@ public record ApplyLimits(
         int keptAnswers,
         boolean keepsRing,
         boolean sharesScratch) {
+    static final int MAX_LATE_ANSWERS = 256;
+
+    static final int MAX_LATE_BYTES = 16 << 20;
+
+    /** Each pool holds this many times what one group can take, so that a few stuck groups leave enough for the others. */
+    static final long GROUPS_PER_POOL = 8;
+
+    /** A pool lends at most this part of the heap, or of the direct memory. */
+    static final int MEMORY_SHARE = 16;
+
     /** Returns the limits of a single agent, which reserves its memory in advance. */
     public static ApplyLimits reserved(final int batchLimit, final int maxResponseLength) {
-        return new ApplyLimits(batchLimit, maxResponseLength, 0, 16 << 20, LateAnswers.MOST_ANSWERS, true, true);
+        return new ApplyLimits(batchLimit, maxResponseLength, 0, 16 << 20, MAX_LATE_ANSWERS, true, true);
     }
 
     /** Returns the limits of many agents, which borrow memory only while they have work. Each may queue {@code readQueueBytes}. */
     public static ApplyLimits pooled(final int batchLimit, final int maxResponseLength, final int readQueueBytes) {
         return new ApplyLimits(
-                batchLimit, maxResponseLength, ApplyMemory.heapPoolBytes(readQueueBytes), 128 << 10, 8, false, false);
+                batchLimit, maxResponseLength, heapPoolBytes(readQueueBytes), 128 << 10, 8, false, false);
     }
 
     boolean reservesMemory() {
         return queryPoolBytes == 0;
+    }
+
+    /** Returns the limit of a pool on the heap, from which one group takes at most this much. */
+    static long heapPoolBytes(final long groupBytes) {
+        return BufferPool.limitFor(
+                GROUPS_PER_POOL, groupBytes, Runtime.getRuntime().maxMemory() / MEMORY_SHARE);
     }
 }

@@ -1,10 +1,10 @@
 package io.balsa.apply;
 
-import io.balsa.apply.call.MachineCalls;
 import io.balsa.codec.EntryType;
 import io.balsa.codec.sbe.entry.CommandEntryDecoder;
 import io.balsa.codec.sbe.entry.MessageHeaderDecoder;
 import io.balsa.log.LogCursor;
+import io.balsa.monitoring.Callbacks;
 import io.balsa.statemachine.ApplyException;
 import io.balsa.statemachine.UnknownVersionException;
 
@@ -47,7 +47,7 @@ final class FailedEntry {
     /** Returns the exception that stops the node. */
     static ApplyException exception(final String what, final String usualReason, final Throwable cause) {
         final String why = cause instanceof UnknownVersionException ? TOO_OLD : usualReason;
-        return new ApplyException(what + ", cause=" + MachineCalls.textOf(cause) + "; the node stops: " + why, cause);
+        return new ApplyException(what + ", cause=" + Callbacks.textOf(cause) + "; the node stops: " + why, cause);
     }
 
     /** Describes the entry at the position of the cursor. */

@@ -32,14 +32,12 @@ import org.jspecify.annotations.Nullable;
  * owner of the state calls the other methods.
  */
 final class LateAnswers implements AutoCloseable {
-    static final int MOST_ANSWERS = 256;
-    static final int MOST_BYTES = 16 << 20;
 
     private final MachineCalls calls;
     private final int maxResponseLength;
     private final Runnable wakeCycle;
     private final BufferPool pool;
-    private final Queue<Answer> written = new ManyToOneConcurrentArrayQueue<>(MOST_ANSWERS);
+    private final Queue<Answer> written = new ManyToOneConcurrentArrayQueue<>(ApplyLimits.MAX_LATE_ANSWERS);
     private final Queue<Answer> free;
     private final WaitingAnswers waiting;
     private final NanoClock clock;
@@ -71,7 +69,7 @@ final class LateAnswers implements AutoCloseable {
         this.wakeCycle = wakeCycle;
         free = new OneToOneConcurrentArrayQueue<>(memory.limits.keptAnswers());
         waiting = new WaitingAnswers(memory.waitingAnswerBytes);
-        mostUnsent = Math.min(MOST_ANSWERS, MOST_BYTES / maxResponseLength);
+        mostUnsent = Math.min(ApplyLimits.MAX_LATE_ANSWERS, ApplyLimits.MAX_LATE_BYTES / maxResponseLength);
     }
 
     boolean hasRoom() {
@@ -176,7 +174,7 @@ final class LateAnswers implements AutoCloseable {
     /** Sends the written answers until the ring is full. Returns their number. */
     int send(final EgressRing egress) {
         int count = 0;
-        while (count < MOST_ANSWERS) {
+        while (count < ApplyLimits.MAX_LATE_ANSWERS) {
             final Answer answer = unsent != null ? unsent : written.poll();
             if (answer == null || !answer.trySend(egress)) {
                 unsent = answer;

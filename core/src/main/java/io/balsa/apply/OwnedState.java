@@ -10,6 +10,7 @@ import io.balsa.apply.call.ThrownExceptions;
 import io.balsa.apply.progress.ApplyProgress;
 import io.balsa.apply.progress.OpenWork;
 import io.balsa.codec.CommandFrame;
+import io.balsa.monitoring.Callbacks;
 import io.balsa.statemachine.CommandRejectedException;
 import io.balsa.statemachine.StateGuard;
 import io.balsa.statemachine.StateMachine;
@@ -213,7 +214,7 @@ public final class OwnedState {
         } catch (final Throwable e) {
             // Report the exception as a rejection: a client's request must not be able to stop the node.
             MachineCalls.throwUnlessHarmless(e);
-            return "the state machine could not decide who may administer the cluster: cause=" + MachineCalls.textOf(e);
+            return "the state machine could not decide who may administer the cluster: cause=" + Callbacks.textOf(e);
         } finally {
             state.calls.running().end();
         }

@@ -40,7 +40,6 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: one owner; blocks.
  */
 public final class ClusterBackup {
-    static final long POLL_MS = 20;
 
     private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(5);
     private static final long TELL_INTERVAL_NS = 2_000_000_000L;
@@ -192,7 +191,7 @@ public final class ClusterBackup {
                 notes.accept("node " + promise.nodeId() + " is writing a snapshot of index " + promise.index()
                         + " or later, " + (nowNs - startNs) / 1_000_000_000L + " s ...");
             }
-            HostCalls.pause(POLL_MS);
+            HostCalls.pause(RemoteFile.POLL_MS);
         }
     }
 
@@ -275,7 +274,7 @@ public final class ClusterBackup {
                     throw e;
                 }
                 // Wait and retry: the cluster may have no leader for a moment, for example during an election.
-                HostCalls.pause(POLL_MS);
+                HostCalls.pause(RemoteFile.POLL_MS);
                 nodes.addLast(nodes.removeFirst());
             }
         }

@@ -21,6 +21,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: one owner; blocks.
  */
 final class RemoteFile implements ReadOnlyFile {
+    static final long POLL_MS = 20;
+
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private final Path path;
@@ -62,7 +64,7 @@ final class RemoteFile implements ReadOnlyFile {
                         throw e;
                     }
                     failedIndex = index;
-                    HostCalls.pause(ClusterBackup.POLL_MS);
+                    HostCalls.pause(POLL_MS);
                 }
             }
         } catch (final RuntimeException e) {

@@ -75,7 +75,7 @@ final class BalanceRun {
         long progressNs = 0;
         while (true) {
             final HostSurvey survey = calls.survey(0, Integer.MAX_VALUE);
-            if (Leftovers.find(survey).stream()
+            if (Leftovers.find(survey.groups()).stream()
                             .filter(step -> tryStep(survey, step))
                             .count()
                     > 0) {

@@ -136,14 +136,14 @@ final class ChannelFile implements DiskFile {
                     + position + ", size=" + channel.size());
         }
         if (!Platform.CURRENT.syncsMappedStores()) {
-            return new WrittenWord(this, position);
+            return new WrittenWord(this::write, position);
         }
         final MappedByteBuffer mapped;
         try {
             mapped = channel.map(FileChannel.MapMode.READ_WRITE, position, Long.BYTES);
         } catch (final IOException e) {
             // Some user-space and network file systems do not support writable mappings.
-            return new WrittenWord(this, position);
+            return new WrittenWord(this::write, position);
         }
         return new MappedWord(mapped);
     }

@@ -58,7 +58,7 @@ public interface DiskFile extends AutoCloseable {
      * @param position offset of the word, a multiple of 8; the file must already contain these bytes
      */
     default DiskWord word(final long position) throws IOException {
-        return new WrittenWord(this, position);
+        return new WrittenWord(this::write, position);
     }
 
     /** Closes the file without syncing it. Objects returned by {@code map} and {@code word} stay valid. */

@@ -1,6 +1,7 @@
 package io.balsa.kv;
 
 import io.balsa.kv.protocol.KvCoverage;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -93,6 +94,27 @@ public record KvRights(boolean isEnabled, Map<String, User> users, Map<String, L
      * @param isWrite true to check the right to write, false to check the right to read
      */
     public boolean allows(final String userName, final KvRange range, final boolean isWrite) {
-        return isRoot(userName) || KvCoverage.covers(KvCoverage.allowedRanges(this, userName, isWrite), range);
+        return isRoot(userName) || KvCoverage.covers(allowedRanges(userName, isWrite), range);
+    }
+
+    /**
+     * Returns the ranges that the permissions of a user's roles name. An unknown user has none.
+     *
+     * @hidden only the store uses it
+     */
+    public List<KvRange> allowedRanges(final String userName, final boolean isWrite) {
+        final User user = users().get(userName);
+        if (user == null) {
+            return List.of();
+        }
+        final List<KvRange> allowed = new ArrayList<>();
+        for (final String role : user.roles()) {
+            for (final Permission permission : roles().getOrDefault(role, List.of())) {
+                if (isWrite ? permission.canWrite() : permission.canRead()) {
+                    allowed.add(permission.range());
+                }
+            }
+        }
+        return List.copyOf(allowed);
     }
 }

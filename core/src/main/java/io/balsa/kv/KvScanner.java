@@ -1,12 +1,11 @@
 package io.balsa.kv;
 
+import io.balsa.kv.KvPagedRead.Rest;
 import io.balsa.kv.protocol.KvItemLayout;
 import io.balsa.kv.protocol.KvLeaseLayout;
-import io.balsa.kv.protocol.KvRequestLayout;
 import io.balsa.kv.protocol.KvResponses;
 import io.balsa.kv.protocol.KvResultLayout;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
@@ -26,18 +25,6 @@ import org.jspecify.annotations.Nullable;
 record KvScanner(UnaryOperator<byte[]> queries) {
     /** Maximum number of attempts at a whole read, and at one of its pages. */
     private static final int MOST_ATTEMPTS = 10;
-
-    /** The keys that a read still needs, and their number at a revision. */
-    record Rest(KvRange range, long count, long revision) {
-        /** Returns the part after a key, which ends the first {@code doneCount} keys. */
-        Rest after(final byte[] key, final long doneCount) {
-            if (range.isOneKey() || key.length == KvRequestLayout.MAX_KEY_LENGTH) {
-                return this;
-            }
-            final byte[] next = Arrays.copyOf(key, key.length + 1);
-            return new Rest(new KvRange(next, range.to(), false), count - doneCount, revision);
-        }
-    }
 
     /** Returns all records. Starts again if the newest revision was wanted, and is lost. */
     KvRecords read(final KvRead read) {
@@ -94,11 +81,11 @@ record KvScanner(UnaryOperator<byte[]> queries) {
     /** Returns the newest revision, or fails unless the keys have stayed the same. A put leaves a newer record, and a delete a lower count. */
     private long newestRevisionOf(final @Nullable Rest rest) {
         if (rest != null) {
-            final KvRead changed = KvRead.of(rest.range).modRevisions(rest.revision + 1, 0);
+            final KvRead changed = KvRead.of(rest.range()).modRevisions(rest.revision() + 1, 0);
             final KvRecords now = new KvPagedRead(changed.keysOnly().limit(1))
                     .evenIfCompacted()
                     .run(queries);
-            if (now.revision() >= rest.revision && now.records().isEmpty() && now.count() == rest.count) {
+            if (now.revision() >= rest.revision() && now.records().isEmpty() && now.count() == rest.count()) {
                 return now.revision();
             }
         }

@@ -3,7 +3,9 @@ package io.balsa.kv;
 import io.balsa.kv.history.HistoryLimits;
 import io.balsa.kv.protocol.KvRequestLayout;
 import io.balsa.kv.protocol.KvResponses;
+import io.balsa.kv.protocol.KvResultLayout;
 import io.balsa.kv.protocol.KvStateLayout;
+import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -38,6 +40,7 @@ public record KvState(
      * @throws KvException if the node does not know this query
      */
     public static KvState decode(final byte[] response) {
-        return KvStateLayout.read(KvResponses.checked(response));
+        final DirectBuffer buffer = KvResponses.checked(response);
+        return new KvState(KvResultLayout.revision(buffer), KvStateLayout.number(buffer, 0), KvStateLayout.number(buffer, 1), KvStateLayout.number(buffer, 2), KvStateLayout.number(buffer, 3), KvStateLayout.number(buffer, 4), KvStateLayout.limits(buffer));
     }
 }

@@ -276,13 +276,13 @@ public final class KvStateMachine implements TimedStateMachine {
     @Override
     public StateGuard stateGuard() {
         hasGuard = true;
-        return new KvGuard(this, request, keys, () -> publishedCallers = parts.access.callers(), this::publishSizes);
+        return new KvGuard(this::parts, this::alarms, room, renumbering, request, keys, () -> publishedCallers = parts.access.callers(), this::publishSizes);
     }
 
     /**
-     * See {@link KvCallers#of}.
+     * Returns the callers of the store. They are at least as new as the state that any answered query has seen.
      *
-     * @hidden only the store uses it
+     * @hidden only the store and its gateways use it
      */
     public KvCallers callers() {
         return publishedCallers;

@@ -1,7 +1,6 @@
 package io.balsa.kv;
 
 import io.balsa.kv.protocol.KvChanges;
-import io.balsa.kv.protocol.KvCoverage;
 import io.balsa.kv.protocol.KvRequestLayout;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
@@ -51,7 +50,7 @@ final class KvWatchFeed {
         final KvRights own = users.readOwn();
         readable = own.users().keySet().stream()
                 .filter(user -> !own.isRoot(user))
-                .map(user -> KvRangeSet.of(KvCoverage.allowedRanges(own, user, false)))
+                .map(user -> KvRangeSet.of(own.allowedRanges(user, false)))
                 .findAny()
                 .orElse(KvRangeSet.ALL);
     }

@@ -29,4 +29,15 @@ public final class Callbacks {
             log.log(Level.ERROR, text + ", cause=" + thrown.getClass().getName());
         }
     }
+
+    /**
+     * Returns the text of a throwable. Catches exceptions from the user code that creates this text.
+     */
+    public static String textOf(final Throwable thrown) {
+        try {
+            return thrown.toString();
+        } catch (final RuntimeException | StackOverflowError e) {
+            return thrown.getClass().getName();
+        }
+    }
 }

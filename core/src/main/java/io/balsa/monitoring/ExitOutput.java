@@ -63,7 +63,7 @@ final class ExitOutput implements LogQueue.Output {
 
     private void onExit(final LogQueue queue) {
         watchExit(queue);
-        Logs.flush();
+        queue.flush(LogQueue.PATIENCE.toNanos());
     }
 
     /** The watching thread is no hook, so it delays no exit. It runs until the JVM ends, because the hooks start in any order. */

@@ -2,6 +2,7 @@ package io.balsa.monitoring;
 
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Iterator;
 import java.util.concurrent.TimeUnit;
@@ -16,6 +17,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: any thread. The lock is never held during a write.
  */
 final class LogQueue {
+    static final Duration PATIENCE = Duration.ofSeconds(3);
+
     static final int MOST_LINES = 4096;
     static final long MOST_CHARS = 1 << 20;
     /** Number of lines that a flush keeps for a slow output. */

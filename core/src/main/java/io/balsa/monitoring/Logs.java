@@ -12,7 +12,6 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: any thread.
  */
 public final class Logs {
-    private static final Duration PATIENCE = Duration.ofSeconds(3);
     private static final ExitOutput OUTPUT = ExitOutput.forProcess();
     private static final LogQueue QUEUE = new LogQueue(System::nanoTime, OUTPUT);
     private static final ThreadLocal<Boolean> IS_DIRECT = ThreadLocal.withInitial(() -> false);
@@ -32,7 +31,7 @@ public final class Logs {
 
     /** Waits for the lines so far, at most six seconds. A slow output gets only the newest ones, and a blocked output ends the wait. */
     public static void flush() {
-        flush(PATIENCE);
+        flush(LogQueue.PATIENCE);
     }
 
     /** See {@link LogQueue#flush}. */

@@ -2,6 +2,7 @@ package io.balsa.node;
 
 import io.balsa.monitoring.Callbacks;
 import io.balsa.monitoring.Logs;
+import io.balsa.node.groups.Groups;
 import io.balsa.node.groups.HostedGroup;
 import java.util.function.IntConsumer;
 import org.agrona.collections.Int2IntHashMap;
@@ -15,17 +16,19 @@ final class GroupWatch implements IntConsumer {
     /** The {@linkplain HostedGroup#replicaKey key} of each reported replica. */
     private final Int2IntHashMap reported = new Int2IntHashMap(0);
 
-    private final RaftHost host;
+    private final RaftGroup.Front host;
+    private final Groups groups;
     private final GroupListener listener;
 
-    GroupWatch(final RaftHost host, final GroupListener listener) {
+    GroupWatch(final RaftGroup.Front host, final Groups groups, final GroupListener listener) {
         this.host = host;
+        this.groups = groups;
         this.listener = listener;
     }
 
     @Override
     public void accept(final int groupId) {
-        final HostedGroup group = host.find(groupId);
+        final HostedGroup group = groups.find(groupId);
         final int key = group == null ? 0 : group.replicaKey();
         if (reported.get(groupId) == key) {
             return;
@@ -46,7 +49,7 @@ final class GroupWatch implements IntConsumer {
             Callbacks.report(
                     Logs.named("io.balsa.node"),
                     "a group listener",
-                    "nodeId=" + host.config().nodeId() + ", groupId=" + groupId,
+                    "nodeId=" + host.nodeId() + ", groupId=" + groupId,
                     e);
         }
     }

@@ -7,6 +7,7 @@ import io.balsa.consensus.membership.MembershipChange;
 import io.balsa.node.groups.HostedGroup;
 import io.balsa.node.replica.Replica;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,11 +17,14 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: any thread.
  */
 public final class RaftGroup {
-    private final RaftHost host;
+    /** What a group needs of its host. */
+    record Front(int nodeId, IntFunction<BalsaClient> borrowClient, IntFunction<BalsaClient> clientOf) {}
+
+    private final Front host;
     private final int id;
     private final HostedGroup group;
 
-    RaftGroup(final RaftHost host, final int id, final HostedGroup group) {
+    RaftGroup(final Front host, final int id, final HostedGroup group) {
         this.host = host;
         this.id = id;
         this.group = group;
@@ -51,17 +55,17 @@ public final class RaftGroup {
 
     /** See {@link RaftNode#submit}. */
     public CompletableFuture<byte[]> submit(final byte[] command) {
-        return host.borrowClient(id).commandAsync(command);
+        return host.borrowClient().apply(id).commandAsync(command);
     }
 
     /** See {@link RaftNode#query(byte[])}. */
     public CompletableFuture<byte[]> query(final byte[] query) {
-        return host.borrowClient(id).queryAsync(query);
+        return host.borrowClient().apply(id).queryAsync(query);
     }
 
     /** See {@link RaftNode#query(byte[], ReadMode)}. */
     public CompletableFuture<byte[]> query(final byte[] query, final ReadMode mode) {
-        return host.borrowClient(id).queryAsync(query, mode);
+        return host.borrowClient().apply(id).queryAsync(query, mode);
     }
 
     /**
@@ -70,7 +74,7 @@ public final class RaftGroup {
      * fails no call of another thread; see {@link io.balsa.client.GroupClient#group}.
      */
     public BalsaClient client() {
-        return host.clientOf(id);
+        return host.clientOf().apply(id);
     }
 
     /** See {@link RaftNode#addLeadershipListener}. */
@@ -93,7 +97,7 @@ public final class RaftGroup {
         if (replica == null) {
             throw new IllegalStateException(
                     "the replica could not start, or starts again: groupId=" + id + ", nodeId="
-                            + host.config().nodeId(),
+                            + host.nodeId(),
                     group.failure());
         }
         return replica;

@@ -209,12 +209,12 @@ public final class RaftHost implements ClientConfig.LocalNode, AutoCloseable {
             throw new NoSuchElementException("the group is not on this host: groupId=" + groupId + ", nodeId="
                     + config.nodeId() + "; create or join it, and wait for that future");
         }
-        return new RaftGroup(this, groupId, group);
+        return new RaftGroup(front(), groupId, group);
     }
 
     /** Adds a listener. It first learns of the replicas that the host already has, and then of each change. */
     public void addGroupListener(final GroupListener listener) {
-        parts.groups().watch(new GroupWatch(this, Objects.requireNonNull(listener, "listener")));
+        parts.groups().watch(new GroupWatch(front(), parts.groups(), Objects.requireNonNull(listener, "listener")));
     }
 
     /** Returns the settings of the host. */
@@ -301,5 +301,9 @@ public final class RaftHost implements ClientConfig.LocalNode, AutoCloseable {
     @Override
     public void close() {
         runner.close();
+    }
+
+    private RaftGroup.Front front() {
+        return new RaftGroup.Front(config.nodeId(), this::borrowClient, this::clientOf);
     }
 }

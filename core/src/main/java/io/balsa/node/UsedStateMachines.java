@@ -46,11 +46,11 @@ final class UsedStateMachines {
      * @param launch starts the node; if that fails, the state machine does not count as used
      * @throws IllegalArgumentException if a node has or had this state machine
      */
-    static RaftNode add(final StateMachine machine, final Supplier<RaftNode> launch) {
+    static <T> T add(final StateMachine machine, final Supplier<T> launch) {
         add(machine);
         boolean done = false;
         try {
-            final RaftNode node = launch.get();
+            final T node = launch.get();
             done = true;
             return node;
         } finally {

@@ -25,8 +25,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: stateless. Ownership: the caller keeps its buffers.
  */
 final class ChunkLayout {
-    /** Number of bytes in a chunk before its piece of the state. */
-    static final int HEADER_LENGTH = 32;
+    static final int HEADER_LENGTH = SnapshotShape.CHUNK_HEADER_LENGTH;
 
     private static final ByteOrder ORDER = ByteOrder.LITTLE_ENDIAN;
     private static final int CHECKSUM_OFFSET = 0;

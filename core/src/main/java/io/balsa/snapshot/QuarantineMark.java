@@ -2,6 +2,7 @@ package io.balsa.snapshot;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.balsa.disk.Damage;
 import io.balsa.disk.Disk;
 import io.balsa.disk.DiskFile;
 import io.balsa.disk.WholeFile;
@@ -39,7 +40,7 @@ public final class QuarantineMark {
 
     /** Returns the path of the mark of a node's data directory, or of a group's folder. */
     public static Path pathIn(final Path folder) {
-        return folder.resolve(SnapshotStore.DIRECTORY).resolve(NAME);
+        return folder.resolve(Damage.SNAPSHOT_DIRECTORY).resolve(NAME);
     }
 
     /** Returns the file, which exists only during a quarantine. */

@@ -15,6 +15,12 @@ import org.jspecify.annotations.Nullable;
 
 /** What the {@link SnapshotStore}s of one host have in common. Threading: thread-safe. */
 public final class SnapshotDisk {
+    /**
+     * Free space that a new snapshot must leave on a copy-on-write file system. The log must leave even more space free. So a small
+     * snapshot still fits when the log can no longer grow.
+     */
+    static final long LEAST_BYTES_TO_OVERWRITE = 16 << 20;
+
     final Disk disk;
     final Path root;
     final StorageIdentity owner;
@@ -36,7 +42,7 @@ public final class SnapshotDisk {
         this.owner = owner;
         this.config = config;
         try {
-            roomToOverwrite = new RoomToOverwrite(disk.roomToOverwrite(root), SnapshotStore.LEAST_BYTES_TO_OVERWRITE);
+            roomToOverwrite = new RoomToOverwrite(disk.roomToOverwrite(root), LEAST_BYTES_TO_OVERWRITE);
         } catch (final IOException e) {
             throw StorageException.of("snapshots cannot be opened", root, e);
         }

@@ -10,6 +10,9 @@ import org.agrona.BitUtil;
  * @param chunkLength length of each chunk in bytes; only the last chunk can be shorter
  */
 record SnapshotShape(long fileLength, int chunkLength) {
+    /** Number of bytes in a chunk before its piece of the state. */
+    static final int CHUNK_HEADER_LENGTH = 32;
+
     private static final int RECORD_LENGTH = StoredRecord.LENGTH;
     /** Combined length of the head and the end record, in bytes. */
     private static final long LEAST_LENGTH = 2L * RECORD_LENGTH;
@@ -22,10 +25,10 @@ record SnapshotShape(long fileLength, int chunkLength) {
 
     /** Returns the shape of a file for a state of the given length. */
     static SnapshotShape ofContent(final long contentLength, final int chunkLength) {
-        final int perChunk = chunkLength - ChunkLayout.HEADER_LENGTH;
+        final int perChunk = chunkLength - CHUNK_HEADER_LENGTH;
         final long full = contentLength / perChunk;
         final long rest = contentLength % perChunk;
-        final long last = rest == 0 ? 0 : BitUtil.align(rest + ChunkLayout.HEADER_LENGTH, RECORD_LENGTH);
+        final long last = rest == 0 ? 0 : BitUtil.align(rest + CHUNK_HEADER_LENGTH, RECORD_LENGTH);
         return new SnapshotShape(LEAST_LENGTH + full * chunkLength + last, chunkLength);
     }
 

@@ -69,12 +69,6 @@ public final class SnapshotStore {
     /** Argument for {@link #open} when there is no log after the snapshots. A damaged newest snapshot is then an error. */
     public static final long NO_LOG = Long.MAX_VALUE;
 
-    /**
-     * Free space that a new snapshot must leave on a copy-on-write file system. The log must leave even more space free. So a small
-     * snapshot still fits when the log can no longer grow.
-     */
-    static final long LEAST_BYTES_TO_OVERWRITE = 16 << 20;
-
     private final Disk disk;
     private final Path directory;
     private final @Nullable SnapshotSlot slot;

@@ -156,7 +156,7 @@ class HostAdminTest extends CountingHosts {
         RawHostCalls.send(config(), 2, lateJoin);
         assertThat(admin().survey().problemOf(7)).contains("another group with this id");
 
-        Leftovers.find(admin().survey()).forEach(step -> RawHostCalls.send(config(), step.hostId(), step.call()));
+        Leftovers.find(admin().survey().groups()).forEach(step -> RawHostCalls.send(config(), step.hostId(), step.call()));
 
         assertThat(admin().survey().problemOf(7)).isEmpty();
     }
@@ -169,12 +169,12 @@ class HostAdminTest extends CountingHosts {
         add(1, 7);
         final HostSurvey before = admin().survey();
         final HostCall lateJoin = HostCall.Join.of(before.groups().get(7).get(0));
-        assertThat(Leftovers.find(admin().survey())).isEmpty();
+        assertThat(Leftovers.find(admin().survey().groups())).isEmpty();
         admin().remove(7, 1, 1);
-        assertThat(Leftovers.find(admin().survey())).isEmpty();
+        assertThat(Leftovers.find(admin().survey().groups())).isEmpty();
         RawHostCalls.send(config(), 2, lateJoin);
 
-        Leftovers.find(admin().survey()).forEach(step -> RawHostCalls.send(config(), step.hostId(), step.call()));
+        Leftovers.find(admin().survey().groups()).forEach(step -> RawHostCalls.send(config(), step.hostId(), step.call()));
 
         assertThat(admin().survey().groups()).isEmpty();
     }
@@ -193,7 +193,7 @@ class HostAdminTest extends CountingHosts {
         final HostStatus early = admin().survey().hosts().get(2);
         admin().drain(1, System.out::println);
         final HostStatus late = admin().survey().hosts().get(1);
-        assertThat(Leftovers.find(new HostSurvey(List.of(early, late), List.of())))
+        assertThat(Leftovers.find(new HostSurvey(List.of(early, late), List.of()).groups()))
                 .isEmpty();
 
         // An older release concludes that the group was removed.

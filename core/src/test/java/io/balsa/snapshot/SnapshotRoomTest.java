@@ -28,7 +28,7 @@ class SnapshotRoomTest {
     private static final int LENGTH = 3 * CHUNK;
 
     private final SimDisk disk = SnapshotFixture.emptyDisk();
-    private final AtomicLong left = new AtomicLong(SnapshotStore.LEAST_BYTES_TO_OVERWRITE + CHUNK - 1);
+    private final AtomicLong left = new AtomicLong(SnapshotDisk.LEAST_BYTES_TO_OVERWRITE + CHUNK - 1);
     private final SnapshotStore store = open(CopyingDisk.of(disk, left::get), OTHER);
 
     @Test

@@ -114,7 +114,7 @@ final class AdminGate {
     byte[] credentialsOf(final ApiCall<?> call) {
         final String token = call.token();
         final byte[] own = token == null ? new byte[0] : store.tokenFor(Tokens.parse(token));
-        final KvCallers callers = KvCallers.of(state);
+        final KvCallers callers = state.callers();
         // A leader of an earlier release knows only the token of root.
         return isNamedOrMember(call) && !(callers.isEnabled() && callers.isRoot(own)) ? callers.memberToken() : own;
     }

@@ -268,7 +268,7 @@ final class AuthService {
     }
 
     private CompletableFuture<KvCallers> newestCallers() {
-        return access.catchUp().thenApply(done -> KvCallers.of(store.get()));
+        return access.catchUp().thenApply(done -> store.get().callers());
     }
 
     private AuthenticateResponse authenticate(final AuthenticateRequest request) {
@@ -280,7 +280,7 @@ final class AuthService {
             throw EtcdError.AUTH_FAILED.exception();
         }
         final byte[] token = KvLogins.tokenForKey(
-                command -> access.command(KvCallers.of(store.get()).vouched(request.name(), command))
+                command -> access.command(store.get().callers().vouched(request.name(), command))
                         .join(),
                 query -> access.query(query, ReadMode.LINEARIZABLE).join(),
                 request.name(),

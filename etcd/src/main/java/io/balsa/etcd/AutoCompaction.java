@@ -3,7 +3,6 @@ package io.balsa.etcd;
 import io.balsa.consensus.Role;
 import io.balsa.etcd.call.Status;
 import io.balsa.kv.KvStateMachine;
-import io.balsa.kv.machine.KvCallers;
 import io.balsa.kv.protocol.KvHistory;
 import io.balsa.kv.protocol.KvLogins;
 import io.balsa.kv.protocol.KvResponses;
@@ -44,7 +43,7 @@ final class AutoCompaction {
     void tick(final NodeStatus node, final KvStateMachine state, final StoreAccess store) {
         final long revision = due(node.uptimeMs() / 1000, state.revision());
         if (revision > Math.max(1, state.compactedRevision()) && node.role() == Role.LEADER) {
-            final byte[] token = KvCallers.of(state).rootToken();
+            final byte[] token = state.callers().rootToken();
             final byte[] command = KvHistory.compact(revision);
             final CompletionStage<byte[]> sent =
                     store.command(token == null ? command : KvLogins.asUser(token, command));

@@ -2,7 +2,6 @@ package io.balsa.etcd;
 
 import io.balsa.client.ReadMode;
 import io.balsa.kv.KvStateMachine;
-import io.balsa.kv.machine.KvCallers;
 import io.balsa.kv.protocol.KvLeaseLayout;
 import io.balsa.kv.protocol.KvLogins;
 import java.nio.ByteBuffer;
@@ -62,12 +61,12 @@ final class ClientAccess implements StoreAccess {
      */
     @Override
     public CompletableFuture<byte[]> command(final byte[] command) {
-        if (KvCallers.of(state).refusalOf(command) == null) {
+        if (state.callers().refusalOf(command) == null) {
             return store.command(command);
         }
         // This node may not know the login yet.
         return own.catchUp().thenCompose(done -> {
-            final byte[] refusal = KvCallers.of(state).refusalOf(command);
+            final byte[] refusal = state.callers().refusalOf(command);
             return refusal == null ? store.command(command) : CompletableFuture.completedFuture(refusal);
         });
     }
@@ -136,7 +135,7 @@ final class ClientAccess implements StoreAccess {
      */
     boolean keepAlive(final byte[] token) {
         final long nowMs = clockMs.getAsLong();
-        final boolean isDue = KvCallers.of(state).isUnusedSince(token, nowMs - EXTENSION_INTERVAL_MS)
+        final boolean isDue = state.callers().isUnusedSince(token, nowMs - EXTENSION_INTERVAL_MS)
                 && extensions.putIfAbsent(ByteBuffer.wrap(token), nowMs) == null;
         if (isDue) {
             // If this fails, a later use of the token tries again.

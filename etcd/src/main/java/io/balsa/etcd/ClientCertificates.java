@@ -3,7 +3,6 @@ package io.balsa.etcd;
 import io.balsa.access.Caller;
 import io.balsa.codec.PrintableText;
 import io.balsa.kv.KvStateMachine;
-import io.balsa.kv.machine.KvCallers;
 import io.balsa.kv.protocol.KvLogins;
 import io.balsa.monitoring.Logs;
 import io.balsa.tls.CertificateUser;
@@ -63,7 +62,7 @@ final class ClientCertificates {
             final RetiredTokens retired,
             final long clusterId) {
         final Consumer<Channel> dating =
-                channel -> channel.attr(RETIRED).set(KvCallers.of(store).hasOldTokens() ? null : retired);
+                channel -> channel.attr(RETIRED).set(store.callers().hasOldTokens() ? null : retired);
         return tls == null ? dating : dating.andThen(new ClientCertificates(tls, store, clusterId)::secure);
     }
 
@@ -107,7 +106,7 @@ final class ClientCertificates {
             channel.attr(TOKEN)
                     .set(() -> user.equals(CertificateUser.NONE)
                             ? null
-                            : KvCallers.of(store).gatewayToken(user));
+                            : store.callers().gatewayToken(user));
         } catch (final SSLPeerUnverifiedException e) {
             // The port also accepts a login in place of a certificate, see LoginGate.
         }

@@ -8,7 +8,6 @@ import io.balsa.kv.KvStateMachine;
 import io.balsa.kv.KvWatch;
 import io.balsa.kv.KvWatchHub;
 import io.balsa.kv.KvWatcher;
-import io.balsa.kv.machine.KvCallers;
 import io.balsa.kv.protocol.KvChanges;
 import io.balsa.kv.protocol.KvLogins;
 import io.balsa.kv.protocol.KvResponses;
@@ -189,7 +188,7 @@ final class ClientWatches implements AutoCloseable {
         }
 
         boolean isAllowed() {
-            return KvCallers.of(state).mayRead(tokenBytes == null ? null : access.tokenFor(tokenBytes), range);
+            return state.callers().mayRead(tokenBytes == null ? null : access.tokenFor(tokenBytes), range);
         }
 
         @Override

@@ -28,7 +28,7 @@ final class LoginGate {
     static ApiMethod<?, ?> guarding(final ApiMethod<?, ?> method, final KvStateMachine store) {
         return OPEN.stream().anyMatch(method.name()::startsWith)
                 ? method
-                : method.checking(call -> check(call, KvCallers.of(store)));
+                : method.checking(call -> check(call, store.callers()));
     }
 
     private static void check(final ApiCall<?> call, final KvCallers callers) {

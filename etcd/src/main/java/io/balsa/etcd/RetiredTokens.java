@@ -25,7 +25,7 @@ final class RetiredTokens {
 
     /** Notes a valid token. The local state alone does not prove that: a restarted node may still have to apply the token's end. */
     void onValid(final byte[] token) {
-        final byte[] successor = KvCallers.of(state).successorOf(token);
+        final byte[] successor = state.callers().successorOf(token);
         if (successor != null) {
             successors.put(ByteBuffer.wrap(token), successor);
         }
@@ -38,7 +38,7 @@ final class RetiredTokens {
     /** Returns the token that the store expects now. */
     byte[] current(final byte[] token) {
         final byte[] successor = successors.get(ByteBuffer.wrap(token));
-        final KvCallers callers = KvCallers.of(state);
+        final KvCallers callers = state.callers();
         return successor != null && callers.isConcealing() && !callers.knows(token) ? successor : token;
     }
 
@@ -47,7 +47,7 @@ final class RetiredTokens {
         // In this order, because the store reports that it conceals before it ends the tokens.
         successors
                 .keySet()
-                .removeIf(token -> !KvCallers.of(state).knows(token.array())
-                        && !KvCallers.of(state).isConcealing());
+                .removeIf(token -> !state.callers().knows(token.array())
+                        && !state.callers().isConcealing());
     }
 }

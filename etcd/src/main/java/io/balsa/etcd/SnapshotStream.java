@@ -9,7 +9,6 @@ import io.balsa.etcd.bolt.ScratchFile;
 import io.balsa.etcd.call.Status;
 import io.balsa.kv.KvState;
 import io.balsa.kv.KvStateMachine;
-import io.balsa.kv.machine.KvCallers;
 import io.balsa.kv.protocol.KvLogins;
 import io.balsa.kv.protocol.KvResponses;
 import io.balsa.node.NodeConfig;
@@ -129,7 +128,7 @@ final class SnapshotStream implements ApiCall.Listener<SnapshotRequest> {
             final long length = database.length();
             while (offset < length && call.isReady(BLOB_LENGTH)) {
                 if (!gate.isNamedOrMember(call)
-                        && !KvCallers.of(state).isRoot(token == null ? null : store.tokenFor(Tokens.parse(token)))) {
+                        && !state.callers().isRoot(token == null ? null : store.tokenFor(Tokens.parse(token)))) {
                     end.completeExceptionally(EtcdError.PERMISSION_DENIED.exception());
                     return;
                 }

@@ -6,7 +6,6 @@ import io.balsa.client.ReadMode;
 import io.balsa.etcd.ApiClient.Call;
 import io.balsa.kv.KvRights;
 import io.balsa.kv.KvStateMachine;
-import io.balsa.kv.machine.KvCallers;
 import io.balsa.testing.Thorough;
 import io.etcd.jetcd.api.AuthEnableRequest;
 import io.etcd.jetcd.api.AuthGrpc;
@@ -89,7 +88,7 @@ final class LaggingNodeTest {
     void shouldApplyAChangeOfTheRightsBeforeItAnswers() {
         client.send(new Call<>(AuthGrpc.getAuthEnableMethod(), AuthEnableRequest.getDefaultInstance()));
 
-        assertThat(KvCallers.of(follower.state()).isEnabled()).isTrue();
+        assertThat(follower.state().callers().isEnabled()).isTrue();
     }
 
     /** After a command, local queries see the old state. They see the new state only after a linearizable query. */

@@ -8,7 +8,6 @@ import io.balsa.kv.KvPut;
 import io.balsa.kv.KvRange;
 import io.balsa.kv.KvState;
 import io.balsa.kv.KvTxn;
-import io.balsa.kv.machine.KvCallers;
 import io.balsa.kv.protocol.KvLeaseLayout;
 import io.balsa.kv.protocol.KvLogins;
 import io.balsa.testing.Slow;
@@ -125,7 +124,7 @@ final class OpenCallsTest {
             final long beforeUseMs =
                     System.currentTimeMillis() - Duration.ofHours(3).toMillis();
             Spin.poll(() -> Stream.of(reader, watcher)
-                    .noneMatch(token -> KvCallers.of(node.store()).isUnusedSince(token, beforeUseMs)));
+                    .noneMatch(token -> node.store().callers().isUnusedSince(token, beforeUseMs)));
         }
         cluster.clock.shift(0);
 

@@ -1,5 +1,6 @@
 package io.balsa.apply.call;
 
+import io.balsa.monitoring.Callbacks;
 import io.balsa.snapshot.SnapshotSink;
 import io.balsa.statemachine.StateSnapshot;
 import java.io.IOException;
@@ -12,7 +13,7 @@ record FailedView(Exception cause) implements StateSnapshot {
     @Override
     public boolean write(final SnapshotSink sink) throws IOException {
         throw new IOException(
-                "the state machine threw an exception in beginSnapshot: cause=" + MachineCalls.textOf(cause), cause);
+                "the state machine threw an exception in beginSnapshot: cause=" + Callbacks.textOf(cause), cause);
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.balsa.apply.call;
 import io.balsa.apply.progress.ApplyProgress;
 import io.balsa.client.ResponseStatus;
 import io.balsa.disk.StorageException;
+import io.balsa.monitoring.Callbacks;
 import io.balsa.monitoring.Logs;
 import io.balsa.statemachine.ApplyException;
 import io.balsa.statemachine.CommandRejectedException;
@@ -318,7 +319,7 @@ public final class MachineCalls {
     public ResponseStatus onQueryFailed(final Throwable e, final ResponseBuffer response, final long appliedIndex) {
         if (stateMachine instanceof DiskStateMachine && hasCause(e, ApplyException.class)) {
             throw new ApplyException(
-                    "a query could not read the state on disk: appliedIndex=" + appliedIndex + ", cause=" + textOf(e)
+                    "a query could not read the state on disk: appliedIndex=" + appliedIndex + ", cause=" + Callbacks.textOf(e)
                             + "; the node stops. Repair the disk, and start the node again",
                     e);
         }
@@ -327,20 +328,9 @@ public final class MachineCalls {
         } else {
             throwUnlessHarmless(e);
             onFailed("while answering a query; the client got this error", e);
-            response.explain("query failed: appliedIndex=" + appliedIndex + ", cause=" + textOf(e));
+            response.explain("query failed: appliedIndex=" + appliedIndex + ", cause=" + Callbacks.textOf(e));
         }
         return ResponseStatus.QUERY_FAILED;
-    }
-
-    /**
-     * Returns the text of a throwable. Catches exceptions from the user code that creates this text.
-     */
-    public static String textOf(final Throwable thrown) {
-        try {
-            return thrown.toString();
-        } catch (final RuntimeException | StackOverflowError e) {
-            return thrown.getClass().getName();
-        }
     }
 
     /**
@@ -391,7 +381,7 @@ public final class MachineCalls {
             LOG.log(Level.WARNING, text, cause);
         } catch (final RuntimeException | StackOverflowError e) {
             // The logger called a method of the exception, and that user code threw. Log plain text instead.
-            LOG.log(Level.WARNING, text + ", cause=" + textOf(cause));
+            LOG.log(Level.WARNING, text + ", cause=" + Callbacks.textOf(cause));
         }
     }
 }

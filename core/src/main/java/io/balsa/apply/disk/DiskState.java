@@ -32,10 +32,6 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: as the state machine. Any thread may call {@link #recordBytes}, {@link #shrunkIndex} and {@link #isWritten}.
  */
 public final class DiskState {
-    /** Name of the folder of the state, in the data directory. */
-    public static final String FOLDER = "state";
-
-    static final String REBUILD = "move the folder away, and the node rebuilds the state from its snapshot and its log";
 
     private static final System.Logger LOG = Logs.named("io.balsa.statemachine");
     /** A batch ends when its record has this length. */
@@ -64,7 +60,7 @@ public final class DiskState {
     private @Nullable SingleFinish checkpoint;
 
     /**
-     * Opens the state in {@link #FOLDER}.
+     * Opens the state in {@link StateFolder#FOLDER}.
      *
      * @param snapshotIndex returns the index of the newest durable snapshot, 0 for none; called on the apply thread
      * @throws StorageException if the state cannot be opened
@@ -311,7 +307,7 @@ public final class DiskState {
     private StorageException unreadable(final Exception cause) {
         return new StorageException(
                 "the state cannot be opened: folder=" + folder.path() + ", cause=" + cause
-                        + "; remove the cause. If the files are damaged, " + REBUILD,
+                        + "; remove the cause. If the files are damaged, " + StateFolder.REBUILD,
                 cause);
     }
 

@@ -19,6 +19,11 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: one thread at a time.
  */
 final class StateFolder {
+    /** Name of the folder of the state, in the data directory. */
+    public static final String FOLDER = "state";
+
+    static final String REBUILD = "move the folder away, and the node rebuilds the state from its snapshot and its log";
+
     private final DiskStateMachine machine;
     private final Disk disk;
     private final Path parent;
@@ -30,8 +35,8 @@ final class StateFolder {
         this.machine = machine;
         this.disk = disk;
         this.parent = parent;
-        path = parent.resolve(DiskState.FOLDER);
-        invalidMark = parent.resolve(DiskState.FOLDER + "-invalid");
+        path = parent.resolve(FOLDER);
+        invalidMark = parent.resolve(FOLDER + "-invalid");
     }
 
     Path path() {
@@ -88,13 +93,13 @@ final class StateFolder {
         // A state that was restored from a backup names the old cluster until its first batch.
         if (last != null && last.clusterId() != owner.clusterId() && stateIndex > snapshotIndex) {
             throw new StorageException("the state belongs to another cluster: folder=" + path + ", expected cluster "
-                    + owner.clusterId() + ", found cluster " + last.clusterId() + "; " + DiskState.REBUILD);
+                    + owner.clusterId() + ", found cluster " + last.clusterId() + "; " + REBUILD);
         }
         // The log was deleted, or the state was copied here. It may be the only copy of its data.
         if (stateIndex > lastIndex && (last == null || last.incarnation() != owner.incarnation())) {
             throw new StorageException("the state is ahead of the log, and was not written with this log: folder="
                     + path + ", stateIndex=" + stateIndex + ", lastIndex=" + lastIndex
-                    + "; restore the rest of its data directory, or " + DiskState.REBUILD);
+                    + "; restore the rest of its data directory, or " + REBUILD);
         }
         if (last == null || last.lastIndex() != stateIndex) {
             return "the record of its last batch is missing or damaged";

@@ -1,9 +1,9 @@
 package io.balsa.client.hosts;
 
-import io.balsa.client.HostSurvey;
 import io.balsa.client.ReplicaReport;
 import io.balsa.codec.TermStart;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Finds the empty replicas that a late join may have left, after each host has removed its replica or a restore has replaced the group.
@@ -13,8 +13,8 @@ public final class Leftovers {
     private Leftovers() {}
 
     /** Returns the steps that ask for their deletion. */
-    public static List<BalanceStep> find(final HostSurvey survey) {
-        return survey.groups().values().stream()
+    public static List<BalanceStep> find(final Map<Integer, List<ReplicaReport>> groups) {
+        return groups.values().stream()
                 .flatMap(replicas -> replicas.stream()
                         .filter(replica -> replica.commitIndex() == 0
                                 && (isOfOtherLog(replica, replicas.get(0)) || areAllWaiting(replicas)))

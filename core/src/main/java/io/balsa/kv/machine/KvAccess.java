@@ -393,7 +393,7 @@ public final class KvAccess {
     }
 
     private byte[] value() {
-        return KvCallers.bytes(request.buffer(), request.valueOffset(), request.valueLength());
+        return KvTokens.bytes(request.buffer(), request.valueOffset(), request.valueLength());
     }
 
     /** Returns a copy that contains only the given user and that user's roles. The password is omitted. */

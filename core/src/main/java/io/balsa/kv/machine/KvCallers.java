@@ -6,7 +6,6 @@ import io.balsa.access.Login;
 import io.balsa.kv.KvPassword;
 import io.balsa.kv.KvRange;
 import io.balsa.kv.KvRights;
-import io.balsa.kv.KvStateMachine;
 import io.balsa.kv.KvStatus;
 import io.balsa.kv.protocol.KvDenials;
 import io.balsa.kv.protocol.KvLogins;
@@ -144,11 +143,6 @@ public final class KvCallers {
         return token == null ? null : userOf("", stored(token), Long.MIN_VALUE);
     }
 
-    /** Returns the callers of a store. They are at least as new as the state that any answered query has seen. */
-    public static KvCallers of(final KvStateMachine store) {
-        return store.callers();
-    }
-
     /** Returns whether clients must log in. */
     public boolean isEnabled() {
         return rights.isEnabled();
@@ -199,7 +193,7 @@ public final class KvCallers {
         final Denial denial = KvDenials.of(identify("", new UnsafeBuffer(command), 0, command.length));
         return denial == null
                 ? null
-                : bytes(denial.response(), 0, denial.response().capacity());
+                : KvTokens.bytes(denial.response(), 0, denial.response().capacity());
     }
 
     /**
@@ -219,7 +213,7 @@ public final class KvCallers {
             case KvRequestLayout.AS_USER ->
                 userOf(
                                         certified,
-                                        stored(bytes(command, body, Math.min(bodyLength, KvLogins.TOKEN_LENGTH))),
+                                        stored(KvTokens.bytes(command, body, Math.min(bodyLength, KvLogins.TOKEN_LENGTH))),
                                         Long.MIN_VALUE)
                                 != null
                         ? KvStatus.OK
@@ -259,7 +253,7 @@ public final class KvCallers {
     private boolean isProven(
             final boolean isFromGateway, final DirectBuffer login, final int offset, final int length) {
         return length > NAME_OFFSET
-                && provenUser(isFromGateway, bytes(login, offset, length), false, Long.MIN_VALUE) != null;
+                && provenUser(isFromGateway, KvTokens.bytes(login, offset, length), false, Long.MIN_VALUE) != null;
     }
 
     /** Returns the user whose password the value of a login proves, or null; see {@link KvLogins}. */
@@ -274,11 +268,5 @@ public final class KvCallers {
                         && loginKeys.accepts(name, password, isConcealed ? key : KvPasswordKeys.hash(key), nowMs)
                 ? name
                 : null;
-    }
-
-    static byte[] bytes(final DirectBuffer buffer, final int offset, final int length) {
-        final byte[] bytes = new byte[length];
-        buffer.getBytes(offset, bytes);
-        return bytes;
     }
 }

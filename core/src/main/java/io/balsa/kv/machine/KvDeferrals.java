@@ -67,7 +67,7 @@ final class KvDeferrals {
             return 0;
         }
         if (read.sort() == KvSort.VALUE && scan <= visitsLeft) {
-            return scan + valueBytes() / KvReads.BYTES_PER_VISIT;
+            return scan + valueBytes() / KvSortedRead.BYTES_PER_VISIT;
         }
         final boolean hasExactSummaries =
                 read.sort() == KvSort.CREATE_REVISION || (read.sort() == KvSort.MOD_REVISION && read.isDescending());

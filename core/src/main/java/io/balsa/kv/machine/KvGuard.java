@@ -1,17 +1,17 @@
 package io.balsa.kv.machine;
 
 import io.balsa.access.Login;
-import io.balsa.kv.KvStateMachine;
 import io.balsa.kv.KvStatus;
 import io.balsa.kv.protocol.KvDenials;
 import io.balsa.kv.protocol.KvLogins;
 import io.balsa.kv.protocol.KvPasswordKeys;
 import io.balsa.kv.protocol.KvRequest;
 import io.balsa.kv.protocol.KvRequestLayout;
-import io.balsa.statemachine.Renumbering;
 import io.balsa.statemachine.StateGuard;
 import io.balsa.statemachine.StateGuard.Denial;
 import java.util.UUID;
+import java.util.function.Supplier;
+import java.util.stream.LongStream;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.jspecify.annotations.Nullable;
@@ -26,40 +26,35 @@ import org.jspecify.annotations.Nullable;
  * @param publishSizes shows the current sizes to other threads
  */
 public record KvGuard(
-        KvStateMachine store, KvRequest request, GatewayKeys keys, Runnable publish, Runnable publishSizes)
+        Supplier<KvParts> parts, Supplier<LongStream> alarms, StoreRoom room, KvRenumbering renumbering, KvRequest request, GatewayKeys keys, Runnable publish, Runnable publishSizes)
         implements StateGuard {
     private static final int WRAPPER_LENGTH = KvRequestLayout.HEADER_LENGTH + KvLogins.TOKEN_LENGTH;
 
     @Override
     public String whyNoWrites(final int commandBytes) {
-        if (store.renumbering().isBlocked()) {
+        if (renumbering.isBlocked()) {
             return "the restored store needs command version " + KvRequestLayout.RENUMBERS_SINCE
                     + " to skip its old revisions; upgrade all nodes, and remove max.command.version";
         }
-        if (store.alarms().findAny().isPresent()) {
+        if (alarms.get().findAny().isPresent()) {
             return "a client has raised the alarm NOSPACE";
         }
-        return store.room().sizeBytes() >= store.room().capacityBytes(commandBytes) ? "the store is full" : "";
-    }
-
-    @Override
-    public Renumbering renumbering() {
-        return store.renumbering();
+        return room.sizeBytes() >= room.capacityBytes(commandBytes) ? "the store is full" : "";
     }
 
     @Override
     public long freeBytes() {
-        return store.room().growthBytes();
+        return room.growthBytes();
     }
 
     @Override
     public boolean isUntidy() {
-        return store.room().isUntidy(store.parts().store);
+        return room.isUntidy(parts.get().store);
     }
 
     @Override
     public void tidy() {
-        store.room().tidy(store.parts().store);
+        room.tidy(parts.get().store);
         publishSizes.run();
     }
 
@@ -67,15 +62,15 @@ public record KvGuard(
     public void mark(final MutableDirectBuffer command, final int offset, final int length) {
         // A wrapper of the store may have commands of its own, which must stay as they are.
         if (length >= KvRequestLayout.HEADER_LENGTH
-                && KvRequestLayout.trimsHistory(command, offset) != store.room().mustTrim()
+                && KvRequestLayout.trimsHistory(command, offset) != room.mustTrim()
                 && request.wrap(command, offset, length) == KvStatus.OK) {
-            KvRequestLayout.trimsHistory(command, offset, store.room().mustTrim());
+            KvRequestLayout.trimsHistory(command, offset, room.mustTrim());
         }
     }
 
     @Override
     public boolean isGuarding() {
-        return store.parts().access.callers().isEnabled();
+        return parts.get().access.callers().isEnabled();
     }
 
     @Override
@@ -91,13 +86,13 @@ public record KvGuard(
 
     @Override
     public void onVersion(final int previous, final int active) {
-        store.renumbering().onVersion(active);
-        store.room().allowTrims(active >= KvRequestLayout.TRIMS_SINCE);
+        renumbering.onVersion(active);
+        room.allowTrims(active >= KvRequestLayout.TRIMS_SINCE);
         if (active >= concealsSince()) {
-            store.parts().access.expectConcealed();
+            parts.get().access.expectConcealed();
             publish.run();
             if (previous < concealsSince()) {
-                store.parts().access.retireSecrets();
+                parts.get().access.retireSecrets();
             }
         }
     }
@@ -120,14 +115,14 @@ public record KvGuard(
 
     private void concealOuter(final MutableDirectBuffer command, final int offset, final int length) {
         final int tokenOffset = offset + KvRequestLayout.HEADER_LENGTH;
-        final byte[] token = KvCallers.bytes(command, tokenOffset, KvLogins.TOKEN_LENGTH);
+        final byte[] token = KvTokens.bytes(command, tokenOffset, KvLogins.TOKEN_LENGTH);
         if (KvRequestLayout.operation(command, offset) == KvRequestLayout.AS_USER) {
-            command.putBytes(tokenOffset, store.parts().access.callers().stored(token));
+            command.putBytes(tokenOffset, parts.get().access.callers().stored(token));
         } else if (length >= WRAPPER_LENGTH + KvPasswordKeys.KEY_LENGTH) {
             final int keyOffset = offset + WRAPPER_LENGTH;
             command.putBytes(tokenOffset, KvTokens.hash(token));
             command.putBytes(
-                    keyOffset, KvPasswordKeys.hash(KvCallers.bytes(command, keyOffset, KvPasswordKeys.KEY_LENGTH)));
+                    keyOffset, KvPasswordKeys.hash(KvTokens.bytes(command, keyOffset, KvPasswordKeys.KEY_LENGTH)));
         }
     }
 
@@ -143,7 +138,7 @@ public record KvGuard(
 
     @Override
     public Login loginOf(final String user, final byte[] credentials, final long nowMs) {
-        return store.parts().access.callers().loginOf(user, credentials, nowMs);
+        return parts.get().access.callers().loginOf(user, credentials, nowMs);
     }
 
     @Override
@@ -151,7 +146,7 @@ public record KvGuard(
         final int length =
                 KvRequestLayout.operation(command, offset) == KvRequestLayout.AS_USER ? KvLogins.TOKEN_LENGTH : 0;
         // An expired token is refused when the command is applied, with the status that makes its client log in again.
-        return loginOf(user, KvCallers.bytes(command, offset + KvRequestLayout.HEADER_LENGTH, length), Long.MIN_VALUE);
+        return loginOf(user, KvTokens.bytes(command, offset + KvRequestLayout.HEADER_LENGTH, length), Long.MIN_VALUE);
     }
 
     @Override
@@ -200,6 +195,6 @@ public record KvGuard(
             final String user, final int version, final DirectBuffer command, final int offset, final int length) {
         return version < KvRequestLayout.STRICT_ACCESS_SINCE
                 ? null
-                : KvDenials.of(store.parts().access.callers().identify(user, command, offset, length));
+                : KvDenials.of(parts.get().access.callers().identify(user, command, offset, length));
     }
 }

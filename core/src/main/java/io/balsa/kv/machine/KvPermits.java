@@ -1,6 +1,6 @@
 package io.balsa.kv.machine;
 
-import static io.balsa.kv.machine.KvCallers.bytes;
+import static io.balsa.kv.machine.KvTokens.bytes;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.balsa.kv.KvRange;
@@ -84,7 +84,7 @@ final class KvPermits {
     }
 
     private boolean allowsChanges(final KvRights rights, final String user) {
-        final List<KvRange> readable = KvCoverage.allowedRanges(rights, user, false);
+        final List<KvRange> readable = rights.allowedRanges(user, false);
         for (int at = request.valueOffset(); at < request.valueOffset() + request.valueLength(); at = item.end()) {
             if (!KvCoverage.covers(readable, range(item.wrap(request.buffer(), at)))) {
                 return false;
@@ -148,7 +148,7 @@ final class KvPermits {
         }
         while (length > 0) {
             final byte[] end =
-                    KvCoverage.coveredTo(KvCoverage.allowedRanges(rights, user, isWrite), bytes(key, 0, length));
+                    KvCoverage.coveredTo(rights.allowedRanges(user, isWrite), bytes(key, 0, length));
             if (end == null) {
                 return false;
             }

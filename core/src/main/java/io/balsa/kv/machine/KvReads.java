@@ -27,8 +27,6 @@ import org.agrona.DirectBuffer;
 public final class KvReads {
     /** Visits after which a read is deferred, or a slice ends. They take a few milliseconds at most. */
     public static final int STEP_VISITS = 16_384;
-    /** Comparing or copying this many bytes counts as one visit. */
-    static final int BYTES_PER_VISIT = 256;
 
     /** Stands for the flags of a result if the allowed visits were not enough. */
     private static final int PAUSED = -1;

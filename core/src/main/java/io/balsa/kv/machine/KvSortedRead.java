@@ -23,6 +23,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: the state machine's thread. Ownership: an object serves one read, and borrows its buffers.
  */
 final class KvSortedRead implements RevisionSearch.Ranking {
+    /** Comparing or copying this many bytes counts as one visit. */
+    static final int BYTES_PER_VISIT = 256;
+
     /** Cost of keeping a record, in {@link Visits}. */
     static final int KEEP_VISITS = 4;
 
@@ -130,7 +133,7 @@ final class KvSortedRead implements RevisionSearch.Ranking {
     }
 
     private boolean isCandidate(final RecordView entry) {
-        visits.add((entry.keyLength() + (sort == KvSort.VALUE ? entry.valueLength() : 0)) / KvReads.BYTES_PER_VISIT);
+        visits.add((entry.keyLength() + (sort == KvSort.VALUE ? entry.valueLength() : 0)) / BYTES_PER_VISIT);
         return (omitted == null || compareEntry(entry, omitted) < 0)
                 && (after == null || compareEntry(entry, after) > 0);
     }

@@ -18,6 +18,7 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
+import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
@@ -67,7 +68,7 @@ public final class KvTokens {
             final UnsafeBuffer value = new UnsafeBuffer(new byte[cursor.valueLength()]);
             cursor.copyValue(0, value, 0, value.capacity());
             index(new Entry(
-                    KvCallers.bytes(cursor.keyBuffer(), cursor.keyOffset() + 1, cursor.keyLength() - 1),
+                    bytes(cursor.keyBuffer(), cursor.keyOffset() + 1, cursor.keyLength() - 1),
                     value.getLong(0, ByteOrder.LITTLE_ENDIAN),
                     value.getStringWithoutLengthUtf8(Long.BYTES, value.capacity() - Long.BYTES),
                     cursor.version() == RETIRED));
@@ -160,5 +161,11 @@ public final class KvTokens {
         key.putBytes(1, entry.token);
         tree.seek(key, 0, key.capacity());
         tree.remove();
+    }
+
+    static byte[] bytes(final DirectBuffer buffer, final int offset, final int length) {
+        final byte[] bytes = new byte[length];
+        buffer.getBytes(offset, bytes);
+        return bytes;
     }
 }

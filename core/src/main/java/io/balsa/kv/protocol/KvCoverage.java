@@ -1,8 +1,6 @@
 package io.balsa.kv.protocol;
 
 import io.balsa.kv.KvRange;
-import io.balsa.kv.KvRights;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -10,23 +8,6 @@ import org.jspecify.annotations.Nullable;
 /** Decides whether several ranges together cover a given range. Threading: stateless. */
 public final class KvCoverage {
     private KvCoverage() {}
-
-    /** Returns the ranges that the permissions of a user's roles name. An unknown user has none. */
-    public static List<KvRange> allowedRanges(final KvRights rights, final String userName, final boolean isWrite) {
-        final KvRights.User user = rights.users().get(userName);
-        if (user == null) {
-            return List.of();
-        }
-        final List<KvRange> allowed = new ArrayList<>();
-        for (final String role : user.roles()) {
-            for (final KvRights.Permission permission : rights.roles().getOrDefault(role, List.of())) {
-                if (isWrite ? permission.canWrite() : permission.canRead()) {
-                    allowed.add(permission.range());
-                }
-            }
-        }
-        return List.copyOf(allowed);
-    }
 
     public static boolean covers(final List<KvRange> allowed, final KvRange wanted) {
         byte[] from = wanted.from();

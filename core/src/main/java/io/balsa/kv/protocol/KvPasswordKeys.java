@@ -21,8 +21,8 @@ public final class KvPasswordKeys {
     private KvPasswordKeys() {}
 
     /** Returns whether the key that a client sent was derived from the correct password. */
-    public static boolean accepts(final KvPassword password, final byte[] key) {
-        return MessageDigest.isEqual(password.verifier(), hash(key));
+    public static boolean accepts(final byte[] verifier, final byte[] key) {
+        return MessageDigest.isEqual(verifier, hash(key));
     }
 
     /** Derives the key. This is slow on purpose, so a state machine must never call it. */

@@ -1,14 +1,14 @@
 package io.balsa.kv.protocol;
 
-import io.balsa.kv.KvState;
 import io.balsa.kv.KvStatus;
+import io.balsa.kv.history.HistoryLimits;
 import io.balsa.kv.store.RevisionStore;
 import io.balsa.statemachine.ResponseWriter;
 import java.nio.ByteOrder;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
-/** Layout of a {@link KvState} in a response: a result header with the revision, then eight bytes for each other number. */
+/** Layout of a {@code KvState} in a response: a result header with the revision, then eight bytes for each other number. */
 public final class KvStateLayout {
     private static final ByteOrder ORDER = ByteOrder.LITTLE_ENDIAN;
     private static final int FIRST = KvResultLayout.HEADER_LENGTH;
@@ -16,15 +16,13 @@ public final class KvStateLayout {
 
     private KvStateLayout() {}
 
-    public static KvState read(final DirectBuffer buffer) {
-        return new KvState(
-                KvResultLayout.revision(buffer),
-                buffer.getLong(FIRST, ORDER),
-                buffer.getLong(FIRST + 8, ORDER),
-                buffer.getLong(FIRST + 16, ORDER),
-                buffer.getLong(FIRST + 24, ORDER),
-                buffer.getLong(FIRST + 32, ORDER),
-                KvHistory.limits(buffer, FIRST + 40));
+    /** Returns one of the five numbers after the revision, counted from 0. */
+    public static long number(final DirectBuffer buffer, final int position) {
+        return buffer.getLong(FIRST + position * Long.BYTES, ORDER);
+    }
+
+    public static HistoryLimits limits(final DirectBuffer buffer) {
+        return KvHistory.limits(buffer, FIRST + 40);
     }
 
     /** Sets the sizes in a written response to 0. They would reveal the lengths of values that the user may not read. */

@@ -84,7 +84,7 @@ public final class EntryRun {
      * @throws io.balsa.disk.StorageException if the file cannot be read
      */
     public void forEach(final Disk disk, final EntryConsumer consumer) {
-        LogSalvage.scan(disk, file, header -> {}, (index, term, type, buffer, frameOffset, payloadLength) -> {
+        SalvageScan.scan(disk, file, header -> {}, (index, term, type, buffer, frameOffset, payloadLength) -> {
             if (touches(index, term) && index >= firstIndex()) {
                 consumer.onEntry(index, term, type, buffer, frameOffset, payloadLength);
             }

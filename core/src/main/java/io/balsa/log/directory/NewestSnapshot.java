@@ -63,12 +63,7 @@ public record NewestSnapshot(long index, long term) {
         }
     }
 
-    /** Returns whether a log that was just opened has an entry with the index and term of the snapshot. */
-    public boolean isIn(final ReplicaStorage storage) {
-        return isIn(storage.log(), storage.log().baseTerm(), storage.recoveredEntries());
-    }
-
-    private boolean isIn(final LogStore log, final long baseTerm, final RecoveredEntries entries) {
+    boolean isIn(final LogStore log, final long baseTerm, final RecoveredEntries entries) {
         return index == log.baseIndex() ? term == baseTerm : index <= log.lastIndex() && term == entries.termAt(index);
     }
 

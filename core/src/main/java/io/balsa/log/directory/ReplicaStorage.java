@@ -44,4 +44,9 @@ public interface ReplicaStorage {
     default LogOrigin openOrigin(final LongSupplier random) {
         return new LogOrigin(log(), recoveredEntries(), state(), random);
     }
+
+    /** Returns whether the log, just after it was opened, has an entry with the index and term of a snapshot. */
+    default boolean hasEntryOf(final NewestSnapshot snapshot) {
+        return snapshot.isIn(log(), log().baseTerm(), recoveredEntries());
+    }
 }

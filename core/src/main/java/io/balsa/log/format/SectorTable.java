@@ -3,6 +3,7 @@ package io.balsa.log.format;
 import static io.balsa.log.format.SegmentLayout.SECTOR_LENGTH;
 
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -11,6 +12,9 @@ import org.agrona.concurrent.UnsafeBuffer;
  * <p>Threading: one owner at a time.
  */
 public final class SectorTable {
+    /** Byte order of the checksums. */
+    static final ByteOrder BYTE_ORDER = ByteOrder.LITTLE_ENDIAN;
+
     private static final int OF_ZEROES = new SectorChecksum().compute(ByteBuffer.allocate(SECTOR_LENGTH), 0);
 
     private final SectorChecksum checksum = new SectorChecksum();
@@ -36,7 +40,7 @@ public final class SectorTable {
     /** Records that the file contains only zeroes. */
     public void noteZeroes() {
         for (int slot = 0; slot < slots.capacity(); slot += Integer.BYTES) {
-            slots.putInt(slot, OF_ZEROES, StaleSectors.BYTE_ORDER);
+            slots.putInt(slot, OF_ZEROES, BYTE_ORDER);
         }
     }
 
@@ -48,7 +52,7 @@ public final class SectorTable {
      */
     public void note(final ByteBuffer content, final int base, final int from, final int until) {
         for (int at = from - from % SECTOR_LENGTH; at < until; at += SECTOR_LENGTH) {
-            slots.putInt(slotOf(at), checksum.compute(content, at - base), StaleSectors.BYTE_ORDER);
+            slots.putInt(slotOf(at), checksum.compute(content, at - base), BYTE_ORDER);
         }
     }
 

@@ -110,7 +110,7 @@ public final class SegmentImage implements AutoCloseable {
             final int start = sector * SegmentLayout.SECTOR_LENGTH;
             final int end = start + SegmentLayout.SECTOR_LENGTH;
             if (checksum.compute(sectors, start)
-                    == file.getInt(buffer.capacity() + sector * Integer.BYTES, StaleSectors.BYTE_ORDER)) {
+                    == file.getInt(buffer.capacity() + sector * Integer.BYTES, SectorTable.BYTE_ORDER)) {
                 buffer.setMemory(begin, end - begin, (byte) 0);
             }
             begin = end;

@@ -53,18 +53,6 @@ public final class SegmentLayout {
     }
 
     /**
-     * Returns the shortest file length with room for this many bytes of frames, even if the file is reused and so also holds sector
-     * checksums.
-     */
-    public static int fileLength(final int frameBytes) {
-        int length = pageEnd(FRAMES_OFFSET + frameBytes);
-        while (StaleSectors.capacity(length) - FRAMES_OFFSET < frameBytes) {
-            length += PAGE_LENGTH;
-        }
-        return length;
-    }
-
-    /**
      * Returns an upper bound for the index of the entry at {@code offset}. The bound assumes that all entries between {@code end} and
      * {@code offset} have no payload.
      *

@@ -8,7 +8,6 @@ import io.balsa.codec.sbe.storage.ReusedFileEncoder;
 import io.balsa.disk.DiskFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -33,8 +32,6 @@ import org.agrona.concurrent.UnsafeBuffer;
  * <p>Threading: one owner at a time.
  */
 public final class StaleSectors {
-    /** Byte order of the checksums. */
-    static final ByteOrder BYTE_ORDER = ByteOrder.LITTLE_ENDIAN;
 
     private static final int BYTES_PER_READ = 32 * 1024;
     /** Bytes used outside the heap: a buffer for the sectors that are read, and the header page. */
@@ -103,5 +100,17 @@ public final class StaleSectors {
         page.setMemory(0, SegmentLayout.PAGE_LENGTH, (byte) 0);
         page.putBytes(SegmentLayout.REUSE_OFFSET, record.buffer(), 0, StoredRecord.LENGTH);
         file.write(0, pageBytes.clear());
+    }
+
+    /**
+     * Returns the shortest file length with room for this many bytes of frames, even if the file is reused and so also holds sector
+     * checksums.
+     */
+    public static int fileLength(final int frameBytes) {
+        int length = SegmentLayout.pageEnd(SegmentLayout.FRAMES_OFFSET + frameBytes);
+        while (capacity(length) - SegmentLayout.FRAMES_OFFSET < frameBytes) {
+            length += SegmentLayout.PAGE_LENGTH;
+        }
+        return length;
     }
 }

@@ -233,7 +233,7 @@ final class SegmentAllocator {
     }
 
     private void lengthenFor(final int frameBytes) {
-        final int needed = SegmentLayout.fileLength(frameBytes);
+        final int needed = StaleSectors.fileLength(frameBytes);
         if (needed > segmentBytes) {
             // Discard the unfinished spare, because a reused file cannot get the new length.
             discardUnfinished();

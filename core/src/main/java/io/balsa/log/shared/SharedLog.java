@@ -517,7 +517,7 @@ public final class SharedLog implements LoopStorage {
             // The new replica counts its writes from the start.
             group.requestedSequence = 0;
             snapshot.requireReaches(log, directory());
-            if (!snapshot.isIn(this)) {
+            if (!hasEntryOf(snapshot)) {
                 log.tryReset(snapshot.index(), snapshot.term());
                 if (maySync) {
                     syncNow();

@@ -10,8 +10,8 @@ import io.balsa.log.EntryConsumer;
 import io.balsa.log.directory.HostLayout;
 import io.balsa.log.directory.LogInspection;
 import io.balsa.log.directory.LogInspector;
-import io.balsa.log.directory.LogSalvage;
 import io.balsa.log.directory.NewestSnapshot;
+import io.balsa.log.directory.SalvageScan;
 import io.balsa.log.format.SegmentReport;
 import io.balsa.log.state.OriginMark;
 import java.io.IOException;
@@ -87,7 +87,7 @@ public final class StoredLog {
 
     private long read(final SegmentReport segment, final SegmentReport.@Nullable FoundDamage damage) {
         files.put(lastPosition + 1, segment.file());
-        return LogSalvage.scan(disk, segment.file(), header -> {}, (position, term, type, buffer, offset, length) -> {
+        return SalvageScan.scan(disk, segment.file(), header -> {}, (position, term, type, buffer, offset, length) -> {
             // Skip the old copy of a segment, and the records after a torn write.
             if (position > lastPosition && (damage != null || position <= segment.lastIndex())) {
                 if (stretches.isEmpty() || position != lastPosition + 1) {

@@ -10,13 +10,20 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: any thread.
  */
 public final class EventLog {
+    /** Takes the events of a thread, and decides which of them to log. */
+    interface Filter {
+        void log(System.Logger.Level level, String format, @Nullable Object[] values);
+    }
+
+    static final ThreadLocal<@Nullable Filter> FILTER = new ThreadLocal<>();
+
     private static final System.Logger LOG = Logs.named("io.balsa.node");
 
     private EventLog() {}
 
-    /** Logs an event. On the loop of a host with groups, it belongs to the current group; see {@link GroupEvents}. */
+    /** Logs an event. On the loop of a host with groups, it belongs to the current group; see {@code GroupEvents}. */
     public static void log(final System.Logger.Level level, final String format, final @Nullable Object... values) {
-        final GroupEvents groups = GroupEvents.current();
+        final Filter groups = FILTER.get();
         if (groups == null) {
             logForHost(level, format, values);
         } else {

@@ -14,12 +14,11 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Threading: the loop.
  */
-public final class GroupEvents {
+public final class GroupEvents implements EventLog.Filter {
     /** The fault runs raise this, because they judge each hand-over. */
     private static final int LINES_PER_KIND = Integer.getInteger("balsa.event.lines", 10);
 
     private static final long PERIOD_NS = TimeUnit.SECONDS.toNanos(10);
-    private static final ThreadLocal<@Nullable GroupEvents> CURRENT = new ThreadLocal<>();
 
     /** The events of one format in this period, and the last of them. */
     private record Kind(int count, int groupId, System.Logger.Level level, List<@Nullable Object> values) {}
@@ -28,17 +27,13 @@ public final class GroupEvents {
     private long periodStartNs;
     private int groupId;
 
-    static @Nullable GroupEvents current() {
-        return CURRENT.get();
-    }
-
     /** Takes the events of this thread until {@link #detach}. */
     public void attach() {
-        CURRENT.set(this);
+        EventLog.FILTER.set(this);
     }
 
     public void detach() {
-        CURRENT.set(null);
+        EventLog.FILTER.set(null);
     }
 
     /** Sets the group of the following events. */
@@ -46,7 +41,8 @@ public final class GroupEvents {
         groupId = id;
     }
 
-    void log(final System.Logger.Level level, final String format, final @Nullable Object... values) {
+    @Override
+    public void log(final System.Logger.Level level, final String format, final @Nullable Object[] values) {
         final Kind before = kinds.get(format);
         final int count = before == null ? 1 : before.count() + 1;
         kinds.put(format, new Kind(count, groupId, level, Arrays.asList(values)));

@@ -17,8 +17,7 @@ public final class OriginEvents {
     /** The advice depends on the kind of server, because the data directory of a host also contains all other groups. */
     public static void foreign(
             final int groupId, final int nodeId, final long ownNumber, final int peerId, final long peerNumber) {
-        final GroupEvents groups = GroupEvents.current();
-        if (groups == null) {
+        if (!(EventLog.FILTER.get() instanceof GroupEvents groups)) {
             foreignNode(nodeId, ownNumber, peerId, peerNumber);
             return;
         }

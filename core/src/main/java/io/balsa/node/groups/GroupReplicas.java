@@ -1,10 +1,10 @@
 package io.balsa.node.groups;
 
+import io.balsa.client.IngressHandler;
 import io.balsa.disk.StorageException;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeSetting;
 import io.balsa.node.events.GroupEvents;
-import io.balsa.node.host.ClientTraffic;
 import io.balsa.node.host.Replicas;
 import io.balsa.node.replica.Replica;
 import io.balsa.node.settings.PartSettings;
@@ -12,6 +12,7 @@ import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.ToIntFunction;
 import org.agrona.LangUtil;
 import org.agrona.collections.Int2ObjectHashMap;
 import org.agrona.concurrent.NanoClock;
@@ -248,7 +249,7 @@ final class GroupReplicas implements Replicas {
     }
 
     @Override
-    public int drain(final ClientTraffic clients, final long nowNs) {
+    public int drain(final ToIntFunction<IngressHandler> ring, final long nowNs) {
         cycleNs = nowNs;
         ready.takeInWoken();
         if (last != null && drainDueInNs() != Long.MAX_VALUE) {

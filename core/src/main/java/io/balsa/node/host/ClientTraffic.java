@@ -6,7 +6,6 @@ import io.balsa.client.IngressRing;
 import io.balsa.client.request.WaitReason;
 import io.balsa.client.request.WaitTimes;
 import io.balsa.monitoring.TimeHistogram;
-import io.balsa.node.replica.Replica;
 import java.util.function.IntSupplier;
 import java.util.function.ToIntFunction;
 import org.agrona.CloseHelper;
@@ -100,9 +99,9 @@ public final class ClientTraffic {
         return queues == null ? 0 : measure(rounds.holdNs(nowNs) > 0 ? 0 : queues.getAsInt());
     }
 
-    /** Passes a batch of requests from the ring to the sole replica. Returns the amount of work. */
-    int submit(final Replica replica, final long nowNs) {
-        return replica.submit(batchSource, nowNs);
+    /** Returns what passes a batch of requests from the ring to a handler, and returns their number. */
+    ToIntFunction<IngressHandler> batchSource() {
+        return batchSource;
     }
 
     private int takeBatch(final IngressHandler requests) {

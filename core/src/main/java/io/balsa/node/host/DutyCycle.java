@@ -86,7 +86,7 @@ public final class DutyCycle implements Agent {
 
         // Outputs. First drain the core, which sends the new entries to the followers. Then start the local sync. A
         // commit waits for the followers, so they should get the entries as early as possible.
-        work += replicas.drain(clients, nowNs);
+        work += replicas.drain(clients.batchSource(), nowNs);
         rest.endOn(replicas.submittedWork(), nowNs);
         peers.flush();
         work += disk.startSync();

@@ -1,7 +1,9 @@
 package io.balsa.node.host;
 
+import io.balsa.client.IngressHandler;
 import io.balsa.node.replica.Replica;
 import java.util.function.Consumer;
+import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,8 +27,12 @@ public interface Replicas {
 
     void tick(long nowNs, long missedTicks);
 
-    /** Begins the turns: passes on the requests, and drains the cores. The turn of an {@linkplain Replica#isIdle idle} replica ends here. */
-    int drain(ClientTraffic clients, long nowNs);
+    /**
+     * Begins the turns: passes on the requests, and drains the cores. The turn of an {@linkplain Replica#isIdle idle} replica ends here.
+     *
+     * @param ring passes a batch of requests to a sole replica; the replicas of a host have their own queues
+     */
+    int drain(ToIntFunction<IngressHandler> ring, long nowNs);
 
     /** Returns the part of the last {@link #drain}'s work that came from clients, operators or timers. */
     int submittedWork();

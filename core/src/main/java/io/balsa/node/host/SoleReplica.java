@@ -1,10 +1,12 @@
 package io.balsa.node.host;
 
+import io.balsa.client.IngressHandler;
 import io.balsa.node.replica.Replica;
 import io.balsa.node.replica.turn.Schedule;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -65,12 +67,12 @@ final class SoleReplica implements Replicas, Schedule {
     }
 
     @Override
-    public int drain(final ClientTraffic clients, final long nowNs) {
+    public int drain(final ToIntFunction<IngressHandler> ring, final long nowNs) {
         if (isWoken.get() && isWoken.getAndSet(false)) {
             replica().onNews();
         }
         isReady = false;
-        submittedWork = clients.submit(replica(), nowNs);
+        submittedWork = replica().submit(ring, nowNs);
         final int work = replica().drain(nowNs);
         if (replica().isIdle() && replica().endTurn(nowNs, false)) {
             markReady();

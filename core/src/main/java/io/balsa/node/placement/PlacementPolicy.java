@@ -200,7 +200,7 @@ final class PlacementPolicy {
             return new Decision(
                     Stream.concat(
                                     groups.stream(),
-                                    Leftovers.find(survey).stream().map(List::of))
+                                    Leftovers.find(survey.groups()).stream().map(List::of))
                             .toList(),
                     aim == Aim.REPAIR,
                     aim == Aim.REST && groups.isEmpty() && problems.isEmpty(),

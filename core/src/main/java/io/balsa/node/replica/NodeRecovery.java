@@ -213,7 +213,7 @@ public final class NodeRecovery {
             final SnapshotStore snapshots, final ReplicaStorage storage, final LogOrigin origin) {
         final NewestSnapshot newest = newestOf(snapshots);
         final OriginReport own = PeerOrigins.reportOf(origin);
-        if (own.rulesOutSnapshot(newest.index(), origin.awaitedNumber()) && newest.isIn(storage)) {
+        if (own.rulesOutSnapshot(newest.index(), origin.awaitedNumber()) && storage.hasEntryOf(newest)) {
             snapshots.hideAfter(origin.get().index() - 1);
             snapshots.deleteHidden();
         }

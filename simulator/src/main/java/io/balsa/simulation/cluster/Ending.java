@@ -1,6 +1,6 @@
 package io.balsa.simulation.cluster;
 
-import io.balsa.apply.disk.DiskState;
+import io.balsa.apply.disk.StateFolder;
 import io.balsa.disk.IoFault;
 import io.balsa.disk.SimDisk;
 import io.balsa.disk.StorageException;
@@ -61,7 +61,7 @@ public record Ending(Throwable reason, boolean hadStarted, boolean hadToLoad) {
     /** Returns whether a state machine could not use its own files. Even a full disk stops the node then. */
     boolean isExcusedByState(final Path dataDirectory) {
         return root() instanceof SimDisk.Refused refused
-                && refused.path().startsWith(dataDirectory.resolve(DiskState.FOLDER));
+                && refused.path().startsWith(dataDirectory.resolve(StateFolder.FOLDER));
     }
 
     /** Returns whether a new node had no room to create its files. It has promised nothing yet, and cannot start without them. */

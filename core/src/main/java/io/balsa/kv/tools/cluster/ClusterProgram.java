@@ -66,7 +66,6 @@ public final class ClusterProgram {
     private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
 
     private static final int MAX_PORT = 65_535;
-    static final String WITNESS = "The node only votes: it stores no data, and never leads.";
     private final PrintStream out;
 
     @Option(
@@ -305,7 +304,7 @@ public final class ClusterProgram {
                     final @Nullable String addresses,
             @Option(
                             names = "--witness",
-                            description = WITNESS + " Not allowed with --at: start that node with witness=1 instead.")
+                            description = JoinCommand.WITNESS + " Not allowed with --at: start that node with witness=1 instead.")
                     final boolean isWitness) {
         if (isWitness && addresses != null) {
             throw new IllegalArgumentException(

@@ -52,6 +52,8 @@ import picocli.CommandLine.Option;
         description = "Start a new node here, and add it to a running cluster. The other nodes need no change. After an"
                 + " interruption, run this command again.")
 final class JoinCommand implements Callable<Integer> {
+    static final String WITNESS = "The node only votes: it stores no data, and never leads.";
+
     private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(5);
     /**
      * Settings that are ignored in the {@code --config} file. That file may belong to another member, so these values do not apply to the
@@ -95,7 +97,7 @@ final class JoinCommand implements Callable<Integer> {
                     + " --node-id; members and data.dir never do.")
     private @Nullable Path config;
 
-    @Option(names = "--witness", description = ClusterProgram.WITNESS)
+    @Option(names = "--witness", description = WITNESS)
     private boolean isWitness;
 
     @Option(names = "--set", paramLabel = "KEY=VALUE", description = "Any other setting; repeat the option for more.")

@@ -6,6 +6,7 @@ import io.balsa.log.directory.LogOrigin;
 import io.balsa.log.state.Origin;
 import io.balsa.network.Transport;
 import io.balsa.node.events.OriginEvents;
+import io.balsa.node.replica.peers.OriginTransport.Peer;
 import java.util.ArrayList;
 import java.util.List;
 import org.agrona.DirectBuffer;
@@ -25,20 +26,6 @@ public final class PeerOrigins implements OriginHandler {
     private @Nullable OriginTransport guarded;
     /** All peers that have been connected since this node started. */
     private final List<Peer> peers = new ArrayList<>(2);
-
-    static final class Peer {
-        final int id;
-
-        /** Whether the peer has been sent the current origin on its current connection. */
-        boolean isTold;
-
-        /** The last origin that was logged as foreign. */
-        private @Nullable OriginReport logged;
-
-        Peer(final int id) {
-            this.id = id;
-        }
-    }
 
     /**
      * Connects the origin of a log to the core.
@@ -86,17 +73,8 @@ public final class PeerOrigins implements OriginHandler {
         onChange.run();
     }
 
-    static @Nullable Peer find(final List<Peer> peers, final int peerId) {
-        for (int i = 0; i < peers.size(); i++) {
-            if (peers.get(i).id == peerId) {
-                return peers.get(i);
-            }
-        }
-        return null;
-    }
-
     private Peer peer(final int peerId) {
-        Peer peer = find(peers, peerId);
+        Peer peer = OriginTransport.find(peers, peerId);
         if (peer == null) {
             peer = new Peer(peerId);
             peers.add(peer);
