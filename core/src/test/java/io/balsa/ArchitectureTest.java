@@ -79,6 +79,7 @@ class ArchitectureTest {
                             "client",
                             "codec",
                             "disk",
+                            "gateway",
                             "log",
                             "monitoring",
                             "pool",

@@ -2,9 +2,9 @@ package io.balsa.apply;
 
 import io.balsa.apply.EventStore.Run;
 import io.balsa.apply.progress.OpenWork;
-import io.balsa.client.EgressRing;
 import io.balsa.client.ResponseStatus;
 import io.balsa.codec.EventBatch;
+import io.balsa.gateway.ring.EgressRing;
 import java.util.ArrayDeque;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;

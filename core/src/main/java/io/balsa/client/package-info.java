@@ -32,12 +32,7 @@
  *
  * <p>A {@code MemberConnection} finds a suitable node. Its <em>line</em> carries the messages: a socket, a pipe or a channel.
  *
- * <p>A program that has its own transport from clients to a node implements {@link io.balsa.client.ClientPort}. It passes requests to the
- * node on the {@link io.balsa.client.IngressRing}, and gets the answers from the {@link io.balsa.client.EgressRing}. The default
- * implementation of the port is in {@code io.balsa.gateway}. A program that implements the port must use the class path, not the module
- * path.
- *
- * <p>The protocol is described in {@code client.xml}.
+ * <p>The protocol is described in {@code client.xml}. The node's side is in {@code io.balsa.gateway}.
  */
 @NullMarked
 package io.balsa.client;

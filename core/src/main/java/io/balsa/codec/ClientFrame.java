@@ -15,6 +15,8 @@ import org.agrona.DirectBuffer;
  * </pre>
  */
 public final class ClientFrame {
+    /** Nonce of a Pong that says that a query of the client is still running. */
+    public static final long BUSY_NONCE = Long.MIN_VALUE;
     /** Nonce of a Pong that says that the state machine is working through requests that have waited for long. */
     public static final long BACKLOG_NONCE = Long.MIN_VALUE + 1;
     /** Nonce of a Ping that says that the client sends less when any request is {@link #DEFERRED}. Nodes of 1f54746 need it. */

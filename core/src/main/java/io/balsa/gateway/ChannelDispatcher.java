@@ -1,6 +1,5 @@
 package io.balsa.gateway;
 
-import io.balsa.client.GatewayCounters;
 import io.balsa.codec.ClientFrame;
 import io.balsa.codec.WireFrame;
 import io.balsa.codec.sbe.client.ChannelCloseDecoder;
@@ -13,6 +12,7 @@ import io.balsa.codec.sbe.client.RefusalReason;
 import io.balsa.codec.sbe.client.SessionCloseDecoder;
 import io.balsa.codec.sbe.client.StatusRequestDecoder;
 import io.balsa.gateway.RequestDispatcher.Verdict;
+import io.balsa.gateway.port.GatewayCounters;
 import java.nio.ByteOrder;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.Int2ObjectHashMap;

@@ -1,6 +1,6 @@
 package io.balsa.gateway;
 
-import io.balsa.client.GatewayCounters;
+import io.balsa.gateway.port.GatewayCounters;
 import io.balsa.link.SocketLink;
 import io.balsa.monitoring.Logs;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package io.balsa.gateway;
 
 import io.balsa.client.Deadlines;
-import io.balsa.client.ReplicaLoop;
+import io.balsa.gateway.port.ReplicaLoop;
 import io.balsa.link.ReceiveBuffer;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;

@@ -1,10 +1,10 @@
 package io.balsa.gateway;
 
 import io.balsa.client.ConnectedSessions;
-import io.balsa.client.IngressRing;
-import io.balsa.client.ReplicaLoop;
-import io.balsa.client.ServedGroup;
-import io.balsa.client.SessionGuard;
+import io.balsa.gateway.port.ReplicaLoop;
+import io.balsa.gateway.port.ServedGroup;
+import io.balsa.gateway.port.SessionGuard;
+import io.balsa.gateway.ring.IngressRing;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;

@@ -1,6 +1,6 @@
 package io.balsa.gateway;
 
-import io.balsa.client.GatewayCounters;
+import io.balsa.gateway.port.GatewayCounters;
 import java.util.ArrayList;
 import java.util.List;
 import org.agrona.CloseHelper;

@@ -1,8 +1,8 @@
 package io.balsa.gateway;
 
-import io.balsa.client.EgressHandler;
 import io.balsa.client.ResponseStatus;
 import io.balsa.codec.ClientFrame;
+import io.balsa.gateway.ring.EgressHandler;
 import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.Int2ObjectHashMap;

@@ -1,8 +1,6 @@
 package io.balsa.gateway;
 
-import io.balsa.client.GatewayCounters;
 import io.balsa.client.ResponseStatus;
-import io.balsa.client.StatusSource;
 import io.balsa.codec.ClientFrame;
 import io.balsa.codec.WireFrame;
 import io.balsa.codec.sbe.client.ChannelSwitchEncoder;
@@ -16,6 +14,8 @@ import io.balsa.codec.sbe.client.RefusalReason;
 import io.balsa.codec.sbe.client.ReplyEncoder;
 import io.balsa.codec.sbe.client.SessionOpenedEncoder;
 import io.balsa.codec.sbe.client.StatusReplyEncoder;
+import io.balsa.gateway.port.GatewayCounters;
+import io.balsa.gateway.port.StatusSource;
 import io.balsa.link.SendBuffer;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -1,6 +1,6 @@
 package io.balsa.gateway;
 
-import io.balsa.client.GatewayCounters;
+import io.balsa.gateway.port.GatewayCounters;
 import io.balsa.link.ReceiveBuffer;
 import io.balsa.tls.TlsRecord;
 import java.io.IOException;

@@ -1,10 +1,10 @@
 package io.balsa.gateway;
 
-import io.balsa.client.ReplicaLoop;
-import io.balsa.client.SessionGuard;
-import io.balsa.client.SessionGuard.Decision;
 import io.balsa.codec.sbe.entry.MessageHeaderEncoder;
 import io.balsa.codec.sbe.entry.SessionCloseEntryEncoder;
+import io.balsa.gateway.port.ReplicaLoop;
+import io.balsa.gateway.port.SessionGuard;
+import io.balsa.gateway.port.SessionGuard.Decision;
 import java.util.ArrayDeque;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;

@@ -1,15 +1,15 @@
 package io.balsa.node;
 
-import io.balsa.client.ClientPort;
-import io.balsa.client.EgressRing;
-import io.balsa.client.IngressRing;
-import io.balsa.client.StatusSource;
 import io.balsa.codec.BufferAccess;
 import io.balsa.disk.Disk;
 import io.balsa.disk.FileDisk;
 import io.balsa.disk.Platform;
 import io.balsa.gateway.ClientGateway;
 import io.balsa.gateway.GatewayConfig;
+import io.balsa.gateway.port.ClientPort;
+import io.balsa.gateway.port.StatusSource;
+import io.balsa.gateway.ring.EgressRing;
+import io.balsa.gateway.ring.IngressRing;
 import io.balsa.monitoring.HttpPage;
 import io.balsa.monitoring.Logs;
 import io.balsa.monitoring.MonitoringPort;

@@ -2,8 +2,8 @@ package io.balsa.apply;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.balsa.client.EgressHandler;
-import io.balsa.client.EgressRing;
+import io.balsa.gateway.ring.EgressHandler;
+import io.balsa.gateway.ring.EgressRing;
 import io.balsa.statemachine.CommittedCommand;
 import io.balsa.statemachine.ResponseWriter;
 import io.balsa.statemachine.StateMachine;

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.apply.call.ResponseBuffer;
-import io.balsa.client.EgressRing;
 import io.balsa.codec.EntryType;
 import io.balsa.codec.sbe.entry.CommandEntryDecoder;
 import io.balsa.codec.sbe.entry.MessageHeaderDecoder;
+import io.balsa.gateway.ring.EgressRing;
 import io.balsa.statemachine.ApplyException;
 import java.nio.charset.StandardCharsets;
 import org.agrona.concurrent.UnsafeBuffer;

@@ -3,8 +3,8 @@ package io.balsa.apply;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.apply.progress.OpenWork;
-import io.balsa.client.EgressHandler;
-import io.balsa.client.EgressRing;
+import io.balsa.gateway.ring.EgressHandler;
+import io.balsa.gateway.ring.EgressRing;
 import java.lang.reflect.Proxy;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;

@@ -3,8 +3,8 @@ package io.balsa.apply;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.balsa.client.EgressRing;
 import io.balsa.codec.EntryType;
+import io.balsa.gateway.ring.EgressRing;
 import io.balsa.statemachine.ApplyException;
 import org.junit.jupiter.api.Test;
 

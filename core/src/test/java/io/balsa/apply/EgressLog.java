@@ -1,8 +1,8 @@
 package io.balsa.apply;
 
-import io.balsa.client.EgressHandler;
-import io.balsa.client.EgressRing;
 import io.balsa.client.ResponseStatus;
+import io.balsa.gateway.ring.EgressHandler;
+import io.balsa.gateway.ring.EgressRing;
 import java.util.ArrayList;
 import java.util.List;
 import org.agrona.DirectBuffer;

@@ -2,8 +2,8 @@ package io.balsa.apply;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.balsa.client.EgressRing;
 import io.balsa.codec.EntryType;
+import io.balsa.gateway.ring.EgressRing;
 import io.balsa.testing.Seeds;
 import io.balsa.testing.Slow;
 import java.nio.charset.StandardCharsets;

@@ -2,10 +2,10 @@ package io.balsa.apply;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.balsa.client.EgressRing;
 import io.balsa.consensus.membership.Membership;
 import io.balsa.disk.FileDisk;
 import io.balsa.disk.StorageIdentity;
+import io.balsa.gateway.ring.EgressRing;
 import io.balsa.kv.KvStateMachine;
 import io.balsa.kv.protocol.KvRequestEncoder;
 import io.balsa.kv.protocol.KvRequestLayout;

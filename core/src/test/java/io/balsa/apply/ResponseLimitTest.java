@@ -2,9 +2,9 @@ package io.balsa.apply;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.balsa.client.EgressRing;
 import io.balsa.codec.EntryType;
 import io.balsa.codec.TermStart;
+import io.balsa.gateway.ring.EgressRing;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 

@@ -8,7 +8,7 @@ import io.balsa.apply.call.CallEffects;
 import io.balsa.apply.call.MachineCalls;
 import io.balsa.apply.progress.ApplyProgress;
 import io.balsa.apply.progress.OpenWork;
-import io.balsa.client.EgressRing;
+import io.balsa.gateway.ring.EgressRing;
 import io.balsa.statemachine.ApplyException;
 import io.balsa.statemachine.CommittedCommand;
 import io.balsa.statemachine.ResponseWriter;

@@ -1,6 +1,5 @@
 package io.balsa.apply;
 
-import io.balsa.client.EgressRing;
 import io.balsa.codec.EntryType;
 import io.balsa.codec.sbe.entry.CommandEntryEncoder;
 import io.balsa.codec.sbe.entry.EventsReleaseEntryEncoder;
@@ -9,6 +8,7 @@ import io.balsa.codec.sbe.entry.SessionCloseEntryEncoder;
 import io.balsa.codec.sbe.entry.SessionOpenEntryEncoder;
 import io.balsa.codec.sbe.entry.TimeEntryEncoder;
 import io.balsa.codec.sbe.entry.VersionEntryEncoder;
+import io.balsa.gateway.ring.EgressRing;
 import io.balsa.log.LogCursor;
 import io.balsa.statemachine.StateMachine;
 import java.nio.charset.StandardCharsets;

@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.gateway.ClientGateway;
 import io.balsa.gateway.GatewayConfig;
+import io.balsa.gateway.ring.EgressRing;
+import io.balsa.gateway.ring.IngressHandler;
+import io.balsa.gateway.ring.IngressRing;
 import io.balsa.link.MemberAddress;
 import io.balsa.network.ReadyKeys;
 import io.balsa.rig.Ports;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.management.ThreadMXBean;
+import io.balsa.gateway.port.SessionGuard;
 import io.balsa.rig.Background;
 import io.balsa.testing.Slow;
 import io.balsa.testing.Spin;

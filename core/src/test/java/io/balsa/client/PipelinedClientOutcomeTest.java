@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.client.Replies.Told;
+import io.balsa.gateway.ring.EgressRing;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.agrona.DirectBuffer;

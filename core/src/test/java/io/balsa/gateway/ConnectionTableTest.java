@@ -2,7 +2,7 @@ package io.balsa.gateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.balsa.client.GatewayCounters;
+import io.balsa.gateway.port.GatewayCounters;
 import io.balsa.link.Link;
 import io.balsa.testing.Thorough;
 import java.lang.reflect.Proxy;

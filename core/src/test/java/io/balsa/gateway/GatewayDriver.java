@@ -2,7 +2,7 @@ package io.balsa.gateway;
 
 import io.balsa.client.FakeCluster;
 import io.balsa.client.ForeignFrames;
-import io.balsa.client.GatewayCounters;
+import io.balsa.gateway.port.GatewayCounters;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;

@@ -7,9 +7,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.client.BalsaClient;
 import io.balsa.client.ClientConfig;
-import io.balsa.client.GatewayCounters;
 import io.balsa.client.GroupClient;
 import io.balsa.client.HostAdmin;
+import io.balsa.gateway.port.GatewayCounters;
 import io.balsa.rig.Background;
 import io.balsa.statemachine.ApplyException;
 import io.balsa.testing.Spin;

@@ -3,7 +3,6 @@ package io.balsa.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.apply.JournaledMachine;
-import io.balsa.client.EgressHandler;
 import io.balsa.client.Impairment;
 import io.balsa.client.ReadMode;
 import io.balsa.client.ResponseStatus;
@@ -13,6 +12,7 @@ import io.balsa.consensus.membership.Membership;
 import io.balsa.consensus.membership.MembershipChange;
 import io.balsa.consensus.membership.MembershipChange.Operation;
 import io.balsa.disk.SimDisk;
+import io.balsa.gateway.ring.EgressHandler;
 import io.balsa.monitoring.Metric;
 import io.balsa.network.NetworkCounter;
 import io.balsa.node.PurseMachine.Kind;

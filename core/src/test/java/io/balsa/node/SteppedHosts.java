@@ -3,14 +3,14 @@ package io.balsa.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.client.ClientConfig;
-import io.balsa.client.ClientPort;
-import io.balsa.client.EgressRing;
-import io.balsa.client.IngressRing;
 import io.balsa.client.PipelinedClient;
 import io.balsa.client.ReplyHandler;
 import io.balsa.client.ResponseStatus;
-import io.balsa.client.StatusSource;
 import io.balsa.disk.SimDisk;
+import io.balsa.gateway.port.ClientPort;
+import io.balsa.gateway.port.StatusSource;
+import io.balsa.gateway.ring.EgressRing;
+import io.balsa.gateway.ring.IngressRing;
 import io.balsa.network.FrameHandler;
 import io.balsa.network.NetworkCounters;
 import io.balsa.network.NodeIdentity;

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.client.ClientConfig;
 import io.balsa.client.ClusterChange;
-import io.balsa.client.IngressHandler;
 import io.balsa.client.ReadMode;
 import io.balsa.codec.sbe.client.ClusterOperation;
 import io.balsa.etcd.AccessTable.Level;
+import io.balsa.gateway.ring.IngressHandler;
 import io.balsa.kv.KvState;
 import io.balsa.kv.protocol.KvAlarmLayout;
 import io.balsa.kv.protocol.KvRequestLayout;

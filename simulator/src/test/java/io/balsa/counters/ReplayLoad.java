@@ -1,11 +1,11 @@
 package io.balsa.counters;
 
-import io.balsa.client.EgressRing;
-import io.balsa.client.IngressRing;
 import io.balsa.client.ResponseStatus;
 import io.balsa.codec.sbe.entry.CommandEntryEncoder;
 import io.balsa.codec.sbe.entry.MessageHeaderEncoder;
 import io.balsa.codec.sbe.entry.SessionOpenEntryEncoder;
+import io.balsa.gateway.ring.EgressRing;
+import io.balsa.gateway.ring.IngressRing;
 import io.balsa.simulation.SimScheduler;
 import java.util.SplittableRandom;
 import org.agrona.concurrent.UnsafeBuffer;

@@ -1,10 +1,10 @@
 package io.balsa.counters;
 
-import io.balsa.client.ClientPort;
-import io.balsa.client.EgressHandler;
-import io.balsa.client.EgressRing;
-import io.balsa.client.GatewayCounters;
-import io.balsa.client.IngressRing;
+import io.balsa.gateway.port.ClientPort;
+import io.balsa.gateway.port.GatewayCounters;
+import io.balsa.gateway.ring.EgressHandler;
+import io.balsa.gateway.ring.EgressRing;
+import io.balsa.gateway.ring.IngressRing;
 import org.agrona.DirectBuffer;
 
 /**

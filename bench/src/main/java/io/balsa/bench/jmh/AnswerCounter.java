@@ -1,7 +1,7 @@
 package io.balsa.bench.jmh;
 
-import io.balsa.client.EgressHandler;
 import io.balsa.client.ResponseStatus;
+import io.balsa.gateway.ring.EgressHandler;
 import org.agrona.DirectBuffer;
 
 /** Counts answers, and remembers the session id and whether the node is the leader. A failed request causes an exception. */

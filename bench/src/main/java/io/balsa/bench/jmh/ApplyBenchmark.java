@@ -3,7 +3,7 @@ package io.balsa.bench.jmh;
 import io.balsa.apply.ApplyAgent;
 import io.balsa.apply.ReadQueue;
 import io.balsa.apply.SessionTable;
-import io.balsa.client.EgressRing;
+import io.balsa.gateway.ring.EgressRing;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;

@@ -1,12 +1,12 @@
 package io.balsa.bench.jmh;
 
-import io.balsa.client.EgressHandler;
-import io.balsa.client.EgressRing;
-import io.balsa.client.IngressHandler;
-import io.balsa.client.IngressRing;
 import io.balsa.client.ResponseStatus;
 import io.balsa.codec.sbe.entry.CommandEntryEncoder;
 import io.balsa.codec.sbe.entry.MessageHeaderEncoder;
+import io.balsa.gateway.ring.EgressHandler;
+import io.balsa.gateway.ring.EgressRing;
+import io.balsa.gateway.ring.IngressHandler;
+import io.balsa.gateway.ring.IngressRing;
 import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;

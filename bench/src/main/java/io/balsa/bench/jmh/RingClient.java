@@ -1,12 +1,12 @@
 package io.balsa.bench.jmh;
 
-import io.balsa.client.ClientPort;
-import io.balsa.client.EgressRing;
-import io.balsa.client.GatewayCounters;
-import io.balsa.client.IngressRing;
 import io.balsa.codec.sbe.entry.CommandEntryEncoder;
 import io.balsa.codec.sbe.entry.MessageHeaderEncoder;
 import io.balsa.codec.sbe.entry.SessionOpenEntryEncoder;
+import io.balsa.gateway.port.ClientPort;
+import io.balsa.gateway.port.GatewayCounters;
+import io.balsa.gateway.ring.EgressRing;
+import io.balsa.gateway.ring.IngressRing;
 import java.nio.ByteOrder;
 import org.agrona.concurrent.UnsafeBuffer;
 

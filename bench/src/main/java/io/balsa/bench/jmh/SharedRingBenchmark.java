@@ -1,6 +1,6 @@
 package io.balsa.bench.jmh;
 
-import io.balsa.client.IngressRing;
+import io.balsa.gateway.ring.IngressRing;
 import io.balsa.node.NodeSetting;
 import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.UnsafeBuffer;

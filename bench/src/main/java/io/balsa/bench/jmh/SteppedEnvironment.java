@@ -1,10 +1,10 @@
 package io.balsa.bench.jmh;
 
-import io.balsa.client.ClientPort;
-import io.balsa.client.EgressRing;
-import io.balsa.client.IngressRing;
-import io.balsa.client.StatusSource;
 import io.balsa.disk.Disk;
+import io.balsa.gateway.port.ClientPort;
+import io.balsa.gateway.port.StatusSource;
+import io.balsa.gateway.ring.EgressRing;
+import io.balsa.gateway.ring.IngressRing;
 import io.balsa.network.FrameHandler;
 import io.balsa.network.NetworkCounters;
 import io.balsa.network.NodeIdentity;

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Threading: one thread at a time.
  */
-final class StateFolder {
+public final class StateFolder {
     /** Name of the folder of the state, in the data directory. */
     public static final String FOLDER = "state";
 

@@ -1,7 +1,7 @@
 package io.balsa.node.groups;
 
-import io.balsa.client.StatusSource;
 import io.balsa.codec.sbe.client.StatusReplyEncoder;
+import io.balsa.gateway.port.StatusSource;
 import io.balsa.node.replica.Replica;
 import io.balsa.node.status.PublishedStatus.Figure;
 import java.util.function.Supplier;

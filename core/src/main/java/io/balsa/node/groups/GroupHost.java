@@ -1,7 +1,7 @@
 package io.balsa.node.groups;
 
-import io.balsa.client.ClientPort;
 import io.balsa.client.hosts.HostDesk;
+import io.balsa.gateway.port.ClientPort;
 import io.balsa.log.directory.HostDirectory;
 import io.balsa.log.segment.ParkUntil;
 import io.balsa.monitoring.HttpPage;

@@ -1,8 +1,8 @@
 package io.balsa.node.groups;
 
-import io.balsa.client.ClientPort;
-import io.balsa.client.EgressRing;
-import io.balsa.client.ServedGroup;
+import io.balsa.gateway.port.ClientPort;
+import io.balsa.gateway.port.ServedGroup;
+import io.balsa.gateway.ring.EgressRing;
 import io.balsa.log.LogCursor;
 import io.balsa.log.ReplicaLog;
 import io.balsa.log.directory.HostDirectory;

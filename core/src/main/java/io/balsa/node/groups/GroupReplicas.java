@@ -1,7 +1,7 @@
 package io.balsa.node.groups;
 
-import io.balsa.client.IngressHandler;
 import io.balsa.disk.StorageException;
+import io.balsa.gateway.ring.IngressHandler;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeSetting;
 import io.balsa.node.events.GroupEvents;

@@ -1,6 +1,6 @@
 package io.balsa.node.groups;
 
-import io.balsa.client.ReplicaLoop;
+import io.balsa.gateway.port.ReplicaLoop;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;

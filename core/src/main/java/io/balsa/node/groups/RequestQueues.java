@@ -1,11 +1,11 @@
 package io.balsa.node.groups;
 
-import io.balsa.client.ClientPort;
-import io.balsa.client.IngressHandler;
-import io.balsa.client.IngressRing;
-import io.balsa.client.IngressRouter;
 import io.balsa.client.request.WaitReason;
 import io.balsa.consensus.RaftStatus;
+import io.balsa.gateway.port.ClientPort;
+import io.balsa.gateway.ring.IngressHandler;
+import io.balsa.gateway.ring.IngressRing;
+import io.balsa.gateway.ring.IngressRouter;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeSetting;
 import io.balsa.pool.BufferPool;

@@ -1,10 +1,10 @@
 package io.balsa.node.host;
 
-import io.balsa.client.ClientPort;
-import io.balsa.client.IngressHandler;
-import io.balsa.client.IngressRing;
 import io.balsa.client.request.WaitReason;
 import io.balsa.client.request.WaitTimes;
+import io.balsa.gateway.port.ClientPort;
+import io.balsa.gateway.ring.IngressHandler;
+import io.balsa.gateway.ring.IngressRing;
 import io.balsa.monitoring.TimeHistogram;
 import java.util.function.IntSupplier;
 import java.util.function.ToIntFunction;

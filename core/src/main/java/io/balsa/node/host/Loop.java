@@ -1,7 +1,7 @@
 package io.balsa.node.host;
 
-import io.balsa.client.ClientPort;
-import io.balsa.client.IngressRing;
+import io.balsa.gateway.port.ClientPort;
+import io.balsa.gateway.ring.IngressRing;
 import io.balsa.log.directory.LoopStorage;
 import io.balsa.log.segment.LogSyncAgent;
 import io.balsa.log.segment.ParkUntil;

@@ -1,9 +1,9 @@
 package io.balsa.node.host;
 
 import io.balsa.apply.call.ServiceCall;
-import io.balsa.client.GatewayCounters;
 import io.balsa.client.Impairment;
 import io.balsa.client.request.WaitReason;
+import io.balsa.gateway.port.GatewayCounters;
 import io.balsa.monitoring.Logs;
 import io.balsa.monitoring.Metric;
 import io.balsa.monitoring.TimeHistogram;

@@ -1,6 +1,6 @@
 package io.balsa.node.host;
 
-import io.balsa.client.IngressHandler;
+import io.balsa.gateway.ring.IngressHandler;
 import io.balsa.node.replica.Replica;
 import java.util.function.Consumer;
 import java.util.function.ToIntFunction;

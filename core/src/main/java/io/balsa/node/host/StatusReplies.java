@@ -1,15 +1,15 @@
 package io.balsa.node.host;
 
 import io.balsa.apply.ApplyAgent;
-import io.balsa.client.GatewayCounters;
 import io.balsa.client.Impairment;
-import io.balsa.client.StatusSource;
 import io.balsa.client.request.WaitReason;
 import io.balsa.codec.ClientFrame;
 import io.balsa.codec.sbe.client.NodeRole;
 import io.balsa.codec.sbe.client.StatusReplyEncoder;
 import io.balsa.codec.sbe.client.SyncMode;
 import io.balsa.consensus.Raft;
+import io.balsa.gateway.port.GatewayCounters;
+import io.balsa.gateway.port.StatusSource;
 import io.balsa.log.LogUsage;
 import io.balsa.log.SyncPolicy;
 import io.balsa.log.segment.LogSyncAgent;

@@ -2,7 +2,7 @@ package io.balsa.node.replica;
 
 import io.balsa.apply.ApplyMemory;
 import io.balsa.apply.ApplyPool;
-import io.balsa.client.EgressRing;
+import io.balsa.gateway.ring.EgressRing;
 import io.balsa.network.NetworkCounters;
 import io.balsa.node.replica.members.Addresses;
 import io.balsa.node.snapshot.SnapshotThread;

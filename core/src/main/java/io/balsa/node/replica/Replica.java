@@ -2,8 +2,8 @@ package io.balsa.node.replica;
 
 import io.balsa.apply.ApplyAgent;
 import io.balsa.client.ConnectedSessions;
-import io.balsa.client.IngressHandler;
 import io.balsa.consensus.Raft;
+import io.balsa.gateway.ring.IngressHandler;
 import io.balsa.log.ReplicaLog;
 import io.balsa.node.CommandStage;
 import io.balsa.node.events.NodeEvents;

@@ -1,10 +1,10 @@
 package io.balsa.node.replica;
 
 import io.balsa.apply.ApplyAgent;
-import io.balsa.client.EgressRing;
 import io.balsa.consensus.RaftStatus;
 import io.balsa.consensus.Role;
 import io.balsa.consensus.TransferResult;
+import io.balsa.gateway.ring.EgressRing;
 import io.balsa.node.events.NodeEvents;
 import io.balsa.node.replica.members.AdminRequests;
 import io.balsa.node.replica.requests.WaitingReads;

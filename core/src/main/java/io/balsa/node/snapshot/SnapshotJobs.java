@@ -3,7 +3,7 @@ package io.balsa.node.snapshot;
 import io.balsa.apply.MemoryGauge;
 import io.balsa.apply.OwnedState;
 import io.balsa.apply.Split;
-import io.balsa.client.EgressRing;
+import io.balsa.gateway.ring.EgressRing;
 import io.balsa.log.ReplicaLog;
 import io.balsa.snapshot.SnapshotHead;
 import io.balsa.snapshot.SnapshotReader;

@@ -1,10 +1,10 @@
 package io.balsa.node.snapshot;
 
 import io.balsa.apply.OwnedState;
-import io.balsa.client.EgressRing;
 import io.balsa.client.ResponseStatus;
 import io.balsa.disk.DiskFile;
 import io.balsa.disk.StorageException;
+import io.balsa.gateway.ring.EgressRing;
 import io.balsa.snapshot.SnapshotFile;
 import io.balsa.snapshot.SnapshotStore;
 import java.io.IOException;

@@ -2,9 +2,9 @@ package io.balsa.node.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.balsa.client.ClientPort;
 import io.balsa.disk.SimDisk;
 import io.balsa.disk.StorageIdentity;
+import io.balsa.gateway.port.ClientPort;
 import io.balsa.network.Announcement;
 import io.balsa.network.Transport;
 import io.balsa.node.Member;

@@ -1,13 +1,13 @@
 package io.balsa.node.replica.members;
 
 import io.balsa.apply.OwnedState;
-import io.balsa.client.EgressRing;
 import io.balsa.client.ResponseStatus;
 import io.balsa.codec.sbe.client.ClusterOperation;
 import io.balsa.consensus.Raft;
 import io.balsa.consensus.Refusal;
 import io.balsa.consensus.membership.MembershipChange;
 import io.balsa.consensus.membership.MembershipChange.Operation;
+import io.balsa.gateway.ring.EgressRing;
 import io.balsa.node.ChangeException;
 import io.balsa.node.replica.leadership.HandOver;
 import io.balsa.node.replica.turn.Part;

@@ -4,7 +4,7 @@ import io.balsa.apply.ApplyAgent;
 import io.balsa.apply.OwnedState;
 import io.balsa.apply.SessionUsers;
 import io.balsa.client.ConnectedSessions;
-import io.balsa.client.SessionGuard;
+import io.balsa.gateway.port.SessionGuard;
 import io.balsa.log.LogStore;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.settings.PartSettings;

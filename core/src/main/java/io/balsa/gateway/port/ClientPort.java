@@ -1,21 +1,21 @@
-package io.balsa.client;
+package io.balsa.gateway.port;
 
 import io.balsa.access.Caller;
+import io.balsa.client.LocalPort;
 import io.balsa.client.hosts.FoundingDesk;
 import io.balsa.client.hosts.HostDesk;
+import io.balsa.gateway.ring.EgressRing;
 import java.util.Map;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The port through which clients reach a node. It puts their requests on the {@link IngressRing} and sends them the answers from the
+ * The port through which clients reach a node. It puts their requests on the {@code IngressRing} and sends them the answers from the
  * {@link EgressRing}.
  *
  * <p>Threading: the node's duty cycle. {@code io.balsa.gateway.ClientGateway} implements the port for the network.
  */
 public interface ClientPort extends AutoCloseable {
-    /** Nonce of a Pong that says that a query of the client is still running. */
-    long BUSY_NONCE = Long.MIN_VALUE;
 
     /**
      * Returns the port for clients that run in the same process as the node.

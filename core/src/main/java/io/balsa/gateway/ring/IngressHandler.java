@@ -1,4 +1,4 @@
-package io.balsa.client;
+package io.balsa.gateway.ring;
 
 import org.agrona.DirectBuffer;
 

@@ -1,7 +1,9 @@
-package io.balsa.client;
+package io.balsa.gateway.ring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.client.FakeCluster;
+import io.balsa.client.ResponseStatus;
 import java.util.ArrayList;
 import java.util.List;
 import org.agrona.DirectBuffer;

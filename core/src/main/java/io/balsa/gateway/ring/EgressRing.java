@@ -1,5 +1,6 @@
-package io.balsa.client;
+package io.balsa.gateway.ring;
 
+import io.balsa.client.ResponseStatus;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;

@@ -1,4 +1,4 @@
-package io.balsa.client;
+package io.balsa.gateway.port;
 
 import io.balsa.codec.sbe.client.StatusReplyEncoder;
 

@@ -1,4 +1,4 @@
-package io.balsa.client;
+package io.balsa.gateway.ring;
 
 import org.agrona.DirectBuffer;
 
@@ -14,17 +14,17 @@ public interface EgressHandler {
     /**
      * Receives the result of a command. The result goes to the connection that serves the session.
      *
-     * @param status code of a {@link ResponseStatus}
+     * @param status code of a {@code ResponseStatus}
      */
     void onCommandReply(long sessionId, long sequence, int status, DirectBuffer buffer, int offset, int length);
 
     /**
      * Receives the rejection of a command that was not appended. The rejection goes to the connection that sent the command.
      *
-     * <p>With {@link ResponseStatus#WINDOW_EXCEEDED}, the leader has no room for more replies to this client. The client may send the command
+     * <p>With {@code ResponseStatus.WINDOW_EXCEEDED}, the leader has no room for more replies to this client. The client may send the command
      * again when all its earlier commands are answered. Until then, the leader also rejects its later commands.
      *
-     * @param status code of a {@link ResponseStatus}
+     * @param status code of a {@code ResponseStatus}
      */
     void onCommandRefusal(long connectionId, long sessionId, long sequence, int status);
 
@@ -39,7 +39,7 @@ public interface EgressHandler {
     /**
      * Receives any other answer, for example to a query or to a request to close a session.
      *
-     * @param status code of a {@link ResponseStatus}
+     * @param status code of a {@code ResponseStatus}
      */
     void onReply(long connectionId, long correlationId, int status, DirectBuffer buffer, int offset, int length);
 

@@ -1,4 +1,4 @@
-package io.balsa.client;
+package io.balsa.gateway.port;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;

@@ -1,5 +1,6 @@
-package io.balsa.client;
+package io.balsa.gateway.ring;
 
+import io.balsa.client.Deadlines;
 import io.balsa.codec.CommandFrame;
 import io.balsa.codec.sbe.entry.CommandEntryDecoder;
 import io.balsa.codec.sbe.entry.MessageHeaderDecoder;

@@ -1,5 +1,6 @@
-package io.balsa.client;
+package io.balsa.gateway.port;
 
+import io.balsa.gateway.ring.IngressRing;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 

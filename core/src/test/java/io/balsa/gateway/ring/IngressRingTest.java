@@ -1,8 +1,10 @@
-package io.balsa.client;
+package io.balsa.gateway.ring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.balsa.client.FakeCluster;
+import io.balsa.client.ForeignFrames;
 import io.balsa.codec.CommandFrame;
 import io.balsa.codec.WireFrame;
 import java.util.ArrayList;

@@ -1,5 +1,6 @@
-package io.balsa.client;
+package io.balsa.gateway.port;
 
+import io.balsa.client.ConnectedSessions;
 import org.jspecify.annotations.Nullable;
 
 /**
