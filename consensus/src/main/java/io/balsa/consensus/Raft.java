@@ -335,7 +335,7 @@ public class Raft {
      * {@link RaftConfig#maxUncommittedBytes} until it is applied.
      */
     public void onApplied(final long index) {
-        state.uncommitted().onApplied(index);
+        state.onApplied(index);
     }
 
     /**

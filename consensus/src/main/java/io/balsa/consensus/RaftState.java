@@ -133,12 +133,21 @@ final class RaftState {
     void countBytes(final long firstIndex, final long lastIndex, final long bytes) {
         if (bytes > 0 && lastIndex > commitIndex) {
             final UncommittedBytes counted = uncommitted();
-            counted.onCommitted(releasedIndex());
+            if (counted.isFull()) {
+                counted.onCommitted(releasedIndex());
+            }
             counted.add(firstIndex, lastIndex, bytes);
         }
     }
 
-    UncommittedBytes uncommitted() {
+    /** See {@link Raft#onApplied}. */
+    void onApplied(final long index) {
+        final UncommittedBytes counted = uncommitted();
+        counted.onApplied(index);
+        counted.onCommitted(releasedIndex());
+    }
+
+    private UncommittedBytes uncommitted() {
         if (uncommitted == null) {
             uncommitted = new UncommittedBytes();
         }

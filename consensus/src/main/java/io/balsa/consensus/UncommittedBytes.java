@@ -10,7 +10,7 @@ package io.balsa.consensus;
  * <p>Threading: the owner of the {@link Raft}.
  */
 final class UncommittedBytes {
-    static final int MAX_CAPACITY = 1024;
+    private static final int MAX_CAPACITY = 1024;
 
     private static final int FIELDS = 3;
     private static final int LAST = 1;
@@ -30,20 +30,27 @@ final class UncommittedBytes {
         return total;
     }
 
+    /** Returns whether the next proposal makes the ring buffer grow, or is combined with the previous one. */
+    boolean isFull() {
+        return FIELDS * count == ring.length;
+    }
+
     /** Adds a proposal with the entries from {@code firstIndex} to {@code lastIndex}. */
     void add(final long firstIndex, final long lastIndex, final long proposedBytes) {
-        if (count < MAX_CAPACITY) {
-            if (FIELDS * count == ring.length) {
-                grow();
-            }
-            final int offset = offsetOf(count++);
-            ring[offset] = firstIndex;
-            ring[offset + BYTES] = 0;
-        }
-        final int offset = offsetOf(count - 1);
-        ring[offset + LAST] = lastIndex;
-        ring[offset + BYTES] += proposedBytes;
         total += proposedBytes;
+        if (count == MAX_CAPACITY) {
+            final int newest = offsetOf(count - 1);
+            ring[newest + LAST] = lastIndex;
+            ring[newest + BYTES] += proposedBytes;
+            return;
+        }
+        if (isFull()) {
+            grow();
+        }
+        final int offset = offsetOf(count++);
+        ring[offset] = firstIndex;
+        ring[offset + LAST] = lastIndex;
+        ring[offset + BYTES] = proposedBytes;
     }
 
     private void grow() {
@@ -76,6 +83,11 @@ final class UncommittedBytes {
     }
 
     void removeUpTo(final long index) {
+        if (count > 0 && ring[offsetOf(count - 1) + LAST] <= index) {
+            first = 0;
+            count = 0;
+            total = 0;
+        }
         while (count > 0 && ring[first + LAST] <= index) {
             total -= ring[first + BYTES];
             first = offsetOf(1);
