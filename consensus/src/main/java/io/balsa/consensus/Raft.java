@@ -339,12 +339,12 @@ public class Raft {
     }
 
     /**
-     * Reports the length of an entry that the caller has appended after {@link #onAppendRequest}, or has found in the log at the start. If
-     * this node becomes leader, the entry counts toward {@link RaftConfig#maxUncommittedBytes} like its own proposals. Optional; call it in
+     * Reports the length of entries that the caller has appended after {@link #onAppendRequest}, or has found in the log at the start. If
+     * this node becomes leader, they count toward {@link RaftConfig#maxUncommittedBytes} like one proposal of its own. Optional; call it in
      * log order, before the next input or drain.
      */
-    public void onEntryBytes(final long index, final long bytes) {
-        state.countBytes(index, index, bytes);
+    public void onEntryBytes(final long firstIndex, final long lastIndex, final long bytes) {
+        state.countBytes(firstIndex, lastIndex, bytes);
     }
 
     /**

@@ -185,10 +185,13 @@ final class Inbox {
 
     private void store(final EntrySlice entries) {
         log.put(entries);
+        final long commitIndex = raft.commitIndex();
+        long uncommittedBytes = 0;
         for (final Entry entry : entries) {
-            raft.onEntryBytes(entry.index(), entry.proposedBytes());
+            uncommittedBytes += entry.index() > commitIndex ? entry.proposedBytes() : 0;
             changes.onEntry(entry);
         }
+        raft.onEntryBytes(entries.getFirst().index(), entries.getLast().index(), uncommittedBytes);
     }
 
     private void onAppendResponse(final int from, final Message m) {

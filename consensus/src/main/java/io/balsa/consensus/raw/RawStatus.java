@@ -24,7 +24,7 @@ import java.util.Map;
  * @param persistedIndex index up to which the log is durable
  * @param lastIndex index of the last entry
  * @param uncommittedBytes bytes that count toward {@link io.balsa.consensus.RaftConfig#maxUncommittedBytes}, in any role, and also without a
- *     limit. With more than 1,024 such entries, the number may fall late
+ *     limit. Entries that arrived in one message count together, so the number may fall late
  * @param pendingReads unconfirmed reads of this node, and on a leader those that followers have sent
  * @param transferTargetId target of the current transfer of the leadership, 0 for none
  * @param groupCommit see {@link RawNode#enableGroupCommit}

@@ -66,7 +66,7 @@ final class Recovery {
         for (long index = appliedIndex; index < raft.lastIndex(); ) {
             for (final Entry entry : log.readAtStart(index + 1, raft.lastIndex(), batchBytes)) {
                 index++;
-                raft.onEntryBytes(index, entry.proposedBytes());
+                raft.onEntryBytes(index, index, entry.proposedBytes());
                 changes.onEntry(entry);
             }
         }

@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
-import java.util.function.ToLongFunction;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
@@ -95,14 +94,14 @@ class RawNodeSimulationTest {
             }
         }
 
-        /** Below the commit index, the count depends on what the node knew when an entry arrived. */
+        /** The entries of one message count together. So the count may be too high, but never too low, and nothing stays behind. */
         private static void checkUncommittedBytes(final TestNode node) {
             final RawStatus status = node.raw.statusCopy();
             if (node.unwritten.isEmpty() && status.persistedIndex() == status.lastIndex() && !node.raw.hasReady()) {
                 assertThat(status.uncommittedBytes())
                         .isBetween(
-                                sumAfter(node, status.commitIndex(), Run::proposedBytes),
-                                sumAfter(node, status.appliedIndex(), Entry::sizeBytes));
+                                proposedBytesAfter(node, status.commitIndex()),
+                                status.appliedIndex() == status.lastIndex() ? 0 : Long.MAX_VALUE);
             }
         }
 
@@ -111,10 +110,10 @@ class RawNodeSimulationTest {
             return entry.confChange() != null && entry.confChange().change().leavesJoint() ? 0 : entry.proposedBytes();
         }
 
-        private static long sumAfter(final TestNode node, final long index, final ToLongFunction<Entry> size) {
+        private static long proposedBytesAfter(final TestNode node, final long index) {
             final long fromIndex = Math.max(index + 1, node.storage.firstIndex());
             return node.storage.entries(fromIndex, node.storage.lastIndex() + 1, Long.MAX_VALUE).stream()
-                    .mapToLong(size)
+                    .mapToLong(Run::proposedBytes)
                     .sum();
         }
 
