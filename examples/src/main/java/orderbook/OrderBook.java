@@ -58,7 +58,9 @@ public final class OrderBook implements TimedStateMachine, SessionStateMachine {
             subscribers.add(command.sessionId());
             return;
         }
-        require((type == Messages.BUY || type == Messages.SELL) && command.length() == Messages.ORDER_LENGTH, MALFORMED);
+        require(
+                (type == Messages.BUY || type == Messages.SELL) && command.length() == Messages.ORDER_LENGTH,
+                MALFORMED);
         final Side own = type == Messages.BUY ? bids : asks;
         final long price = field(command, Messages.PRICE);
         final long quantity = field(command, Messages.QUANTITY);
@@ -68,7 +70,8 @@ public final class OrderBook implements TimedStateMachine, SessionStateMachine {
         require(own.count() < Side.CAPACITY, FULL);
 
         // Nothing below can fail. The log index is the id of the order and of its timer.
-        final long rest = match(type == Messages.BUY ? asks : bids, field(command, Messages.REFERENCE), price, quantity);
+        final long rest =
+                match(type == Messages.BUY ? asks : bids, field(command, Messages.REFERENCE), price, quantity);
         if (rest > 0) {
             own.add(command.index(), price, rest);
             timers.schedule(command.index(), command.timeMs() + lifetimeMs);

@@ -21,7 +21,8 @@ class OrderBookFaultsTest {
         final long type = random.nextInt(20) == 0 ? 99 : random.nextBoolean() ? Messages.BUY : Messages.SELL;
         final int length = random.nextInt(10) == 0
                 ? Messages.subscription(command)
-                : Messages.order(command, type, 0, random.nextInt(95, 105), random.nextInt(-1, 20), random.nextInt(500));
+                : Messages.order(
+                        command, type, 0, random.nextInt(95, 105), random.nextInt(-1, 20), random.nextInt(500));
         return Arrays.copyOf(command.byteArray(), random.nextInt(20) == 0 ? random.nextInt(length) : length);
     }
 }

@@ -43,8 +43,8 @@ public interface CommittedCommand {
     default void requireVersion(final int neededVersion) {
         if (neededVersion > version()) {
             // The text is replicated state, so it must be the same in all releases.
-            throw new CommandRejectedException("the version of this command is not active: neededVersion=" + neededVersion
-                    + ", activeVersion=" + version() + "; repeat it when all nodes are upgraded");
+            throw new CommandRejectedException("the version of this command is not active: neededVersion="
+                    + neededVersion + ", activeVersion=" + version() + "; repeat it when all nodes are upgraded");
         }
     }
 

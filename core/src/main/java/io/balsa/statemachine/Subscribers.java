@@ -98,8 +98,9 @@ public final class Subscribers {
         source.read(number, 0, Integer.BYTES);
         final int saved = number.getInt(0, ByteOrder.LITTLE_ENDIAN);
         if (saved < 0 || saved > source.remaining() / Long.BYTES) {
-            throw new IllegalArgumentException("the snapshot has no subscribers at this position: count=" + saved
-                    + ", remainingBytes=" + source.remaining() + "; load the parts in the order in which they were saved");
+            throw new IllegalArgumentException(
+                    "the snapshot has no subscribers at this position: count=" + saved + ", remainingBytes="
+                            + source.remaining() + "; load the parts in the order in which they were saved");
         }
         count = 0;
         for (int i = 0; i < saved; i++) {

@@ -21,7 +21,7 @@ class SubscribersTest {
         final TreeSet<Long> expected = new TreeSet<>();
 
         for (int step = 0; step < 1_000; step++) {
-            final long id = 1 + random.nextInt(60);
+            final long id = 1L + random.nextInt(60);
             if (random.nextInt(3) > 0) {
                 assertThat(subscribers.add(id)).isEqualTo(expected.add(id));
             } else {

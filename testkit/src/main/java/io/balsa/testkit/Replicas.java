@@ -345,9 +345,7 @@ final class Replicas<C, Q, R> implements AutoCloseable {
 
     private String line(final Applied result) {
         return "\n  node " + result.nodeId + (result.isPrevious ? ", previous build: " : ": ")
-                + (result.failure == null
-                        ? resultText(result.result)
-                        : text(result.failure))
+                + (result.failure == null ? resultText(result.result) : text(result.failure))
                 + (result.hash == 0 ? "" : ", state hash " + Long.toHexString(result.hash))
                 + (result.events == 0 ? "" : ", event hash " + Long.toHexString(result.events))
                 + (result.timers == 0 ? "" : ", timer hash " + Long.toHexString(result.timers))

@@ -95,7 +95,8 @@ class ServiceMachine implements SessionStateMachine {
         this.machine = machine;
         this.replicas = replicas;
         keys = registers instanceof KeyWatch<?, ?, ?, ?> watch ? watch : null;
-        final StateMachine requests = isPrevious ? machine : CheckedAnswers.of(machine, text -> replicas.fail(text, null));
+        final StateMachine requests =
+                isPrevious ? machine : CheckedAnswers.of(machine, text -> replicas.fail(text, null));
         provoking = new LendingCalls(requests, replicas.provoked(), nodeId, replicas);
         final LendingCalls sparing = new LendingCalls(requests, Set.of(), nodeId, replicas);
         calls = nodeId % 2 == 0 ? sparing : provoking;
@@ -289,7 +290,9 @@ class ServiceMachine implements SessionStateMachine {
     }
 
     final StateSnapshot withHead(final StateSnapshot part) {
-        return keys == null ? part : new Parts(keys.beginSnapshot(), partHead(), sinkLoan().of(part));
+        return keys == null
+                ? part
+                : new Parts(keys.beginSnapshot(), partHead(), sinkLoan().of(part));
     }
 
     private Loan sinkLoan() {

@@ -92,10 +92,7 @@ public final class Simulated<C, Q, R> {
         this(service, runs, null);
     }
 
-    private Simulated(
-            final Service<C, Q, R> service,
-            final int runs,
-            final @Nullable Hosts<C, Q, R> hosts) {
+    private Simulated(final Service<C, Q, R> service, final int runs, final @Nullable Hosts<C, Q, R> hosts) {
         this.service = service;
         this.runs = runs;
         this.hosts = hosts;
@@ -196,7 +193,9 @@ public final class Simulated<C, Q, R> {
                 anyKey.andThen(sharding::read),
                 null);
         return new Simulated<>(
-                service, USUAL_RUNS, (chosen, seed, provoked) -> new GroupTrial<>(chosen, sharding, processes, seed, provoked));
+                service,
+                USUAL_RUNS,
+                (chosen, seed, provoked) -> new GroupTrial<>(chosen, sharding, processes, seed, provoked));
     }
 
     /** Opens what the state machines of one host share. */
@@ -352,7 +351,8 @@ public final class Simulated<C, Q, R> {
         return execute(run, comparesAll, ALL_MISUSES);
     }
 
-    private @Nullable AssertionError execute(final ServiceRun run, final boolean comparesAll, final Set<Misuse> provoked) {
+    private @Nullable AssertionError execute(
+            final ServiceRun run, final boolean comparesAll, final Set<Misuse> provoked) {
         if (hosts != null) {
             try (GroupTrial<?, C, Q, R> trial = hosts.create(service, run.seed(), provoked)) {
                 return verdict(trial.all, run.executeGroups(trial));
@@ -382,7 +382,8 @@ public final class Simulated<C, Q, R> {
     /** Repeats the run, to find the first command after which the replicas differ, and a misuse of borrowed memory. */
     private AssertionError report(final ServiceRun run, final AssertionError found) {
         final AssertionError exact = execute(run, true);
-        final AssertionError problem = MisuseSearch.explain(exact == null ? found : exact, provoked -> execute(run, true, provoked));
+        final AssertionError problem =
+                MisuseSearch.explain(exact == null ? found : exact, provoked -> execute(run, true, provoked));
         final List<String> lines = new ArrayList<>();
         lines.add(problem.getMessage());
         if (problem.getClass() != AssertionError.class) {

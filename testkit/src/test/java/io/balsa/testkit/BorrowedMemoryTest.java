@@ -78,7 +78,8 @@ class BorrowedMemoryTest {
                             @Override
                             public void load(final byte[] state) {
                                 super.load(state);
-                                last = new UnsafeBuffer(new byte[] {0, 0, query("last").byteValue()});
+                                last = new UnsafeBuffer(
+                                        new byte[] {0, 0, query("last").byteValue()});
                             }
                         })
                         .commands(random -> random.nextBoolean() ? "a" : "b")))
