@@ -39,7 +39,7 @@ class SubscriberTest {
                 case "asks" -> subscriber.onRequest(number);
                 case "leaderPauses" -> subscriber.look(EventBatch.ACK_WEIGHT, TimeUnit.SECONDS.toNanos(number));
                 default -> {
-                    final long weight = EventBatch.ACK_WEIGHT - (words[0].equals("idle") ? 1 : 0);
+                    final long weight = EventBatch.ACK_WEIGHT - (words[0].equals("idle") ? 1L : 0L);
                     for (int look = 0; look < number; look++) {
                         standing = subscriber.look(weight, 100_000_000);
                     }
