@@ -1,7 +1,7 @@
 package io.balsa.node;
 
 import io.balsa.codec.ClientFrame;
-import io.balsa.node.settings.PartSettings;
+import io.balsa.node.settings.ReplicaConfig;
 import java.util.Map;
 import org.agrona.BitUtil;
 
@@ -107,7 +107,7 @@ final class BufferSizes {
      * small, because both buffers grow when a message does not fit. For example, a member with higher limits can send a longer message.
      */
     private void peers() {
-        final long messageBytes = PartSettings.maxMessageLength(
+        final long messageBytes = ReplicaConfig.maxMessageLength(
                 Math.toIntExact(get(NodeSetting.APPEND_MAX_BYTES)),
                 Math.toIntExact(get(NodeSetting.MAX_COMMAND_BYTES)));
         addIfAbsent(NodeSetting.PEER_QUEUE_BYTES, MESSAGES_IN_A_PEER_QUEUE * messageBytes);

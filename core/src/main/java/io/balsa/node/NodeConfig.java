@@ -3,8 +3,6 @@ package io.balsa.node;
 import io.balsa.log.SyncPolicy;
 import io.balsa.network.Announcement;
 import io.balsa.network.ProtocolVersions;
-import io.balsa.node.replica.members.WitnessRule;
-import io.balsa.node.settings.MemberSettings;
 import io.balsa.tls.TlsConfig;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -312,9 +310,23 @@ public final class NodeConfig {
             checkArchive(archiveDirectory);
         }
         if (isOn(NodeSetting.WITNESS)) {
-            WitnessRule.checkSettings(this);
+            checkWitness();
         }
         BufferSizes.complete(numbers);
+    }
+
+    /** Rejects settings that a witness cannot have. */
+    private void checkWitness() {
+        if (Arrays.binarySearch(firstMembers, nodeId) >= 0) {
+            throw new IllegalArgumentException(
+                    "a witness cannot be one of the first members: node.id=" + nodeId
+                            + ", first.members=" + Arrays.toString(firstMembers)
+                            + "; start the cluster with only the full nodes in first.members, then add the witness with another id");
+        }
+        if (archiveDirectory != null) {
+            throw new IllegalArgumentException(
+                    "a witness cannot have this setting, because it has no data: key=archive.dir; remove it");
+        }
     }
 
     /**

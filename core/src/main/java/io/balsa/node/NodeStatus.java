@@ -15,6 +15,7 @@ import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,9 +35,11 @@ public final class NodeStatus {
 
     private final long startNs = System.nanoTime();
     private final PublishedStatus published;
+    private final Supplier<List<Member>> addresses;
     private final HostThreads threads;
 
-    NodeStatus(final PublishedStatus published, final HostThreads threads) {
+    NodeStatus(final PublishedStatus published, final Supplier<List<Member>> addresses, final HostThreads threads) {
+        this.addresses = addresses;
         this.published = published;
         this.threads = threads;
     }
@@ -159,7 +162,10 @@ public final class NodeStatus {
      * has announced its address.
      */
     public List<Member> members() {
-        return published.members();
+        final Membership now = published.membership();
+        return addresses.get().stream()
+                .filter(member -> now.contains(member.nodeId()))
+                .toList();
     }
 
     /** Returns the memory and disk space that the log uses. The settings limit both. */

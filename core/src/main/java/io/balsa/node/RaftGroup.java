@@ -79,17 +79,17 @@ public final class RaftGroup {
 
     /** See {@link RaftNode#addLeadershipListener}. */
     public void addLeadershipListener(final LeadershipListener listener) {
-        replica().leadership().add(listener);
+        replica().leadership().add(listener::onLeading, listener::onFollowing);
     }
 
     /** See {@link RaftNode#changeMembership}. A new member must {@link RaftHost#join} the group first. */
     public CompletableFuture<Membership> changeMembership(final MembershipChange change) {
-        return replica().adminRequests().changeMembership(change);
+        return ChangeException.reportedBy(replica().adminRequests().changeMembership(change));
     }
 
     /** See {@link RaftNode#transferLeadership}. */
     public CompletableFuture<Void> transferLeadership(final int targetId) {
-        return replica().adminRequests().transferLeadership(targetId);
+        return ChangeException.reportedBy(replica().adminRequests().transferLeadership(targetId));
     }
 
     Replica replica() {

@@ -61,7 +61,7 @@ public final class RaftHost implements ClientConfig.LocalNode, AutoCloseable {
                 environment,
                 config,
                 groupId -> newMachine(machines, groupId),
-                published -> new NodeStatus(published, threads));
+                (published, addresses) -> new NodeStatus(published, addresses, threads));
         runner = new HostRunner(config, parts.host(), fatalErrors, threads, ownClient::close, parts.groups()::leaders);
     }
 

@@ -53,7 +53,7 @@ public final class RaftNode implements ClientConfig.LocalNode, AutoCloseable {
             final FatalErrorPolicy fatalErrors,
             final HostThreads threads) {
         this.config = config;
-        group = new SoleGroup(environment, config, stateMachine, published -> new NodeStatus(published, threads));
+        group = new SoleGroup(environment, config, stateMachine, (published, addresses) -> new NodeStatus(published, addresses, threads));
         host = group.host();
         runner = new HostRunner(config, host, fatalErrors, threads, ownClient::close, () -> List.of(replica()));
     }
@@ -241,7 +241,7 @@ public final class RaftNode implements ClientConfig.LocalNode, AutoCloseable {
      *     leader could then never be sure of its leadership
      */
     public void addLeadershipListener(final LeadershipListener listener) {
-        group.replica().leadership().add(listener);
+        group.replica().leadership().add(listener::onLeading, listener::onFollowing);
     }
 
     /**
@@ -264,7 +264,7 @@ public final class RaftNode implements ClientConfig.LocalNode, AutoCloseable {
      *     including the commit of its own removal
      */
     public CompletableFuture<Membership> changeMembership(final MembershipChange change) {
-        return replica().adminRequests().changeMembership(change);
+        return ChangeException.reportedBy(replica().adminRequests().changeMembership(change));
     }
 
     /**
@@ -273,7 +273,7 @@ public final class RaftNode implements ClientConfig.LocalNode, AutoCloseable {
      * @return completes on the thread of the duty cycle when the other node is leader, or with a {@link ChangeException}
      */
     public CompletableFuture<Void> transferLeadership(final int targetId) {
-        return replica().adminRequests().transferLeadership(targetId);
+        return ChangeException.reportedBy(replica().adminRequests().transferLeadership(targetId));
     }
 
     /**

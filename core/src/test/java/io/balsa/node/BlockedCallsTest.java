@@ -8,6 +8,7 @@ import io.balsa.client.hosts.FoundingDesk;
 import io.balsa.monitoring.HttpPage;
 import io.balsa.node.host.BlockedCalls;
 import io.balsa.node.host.NodePages;
+import io.balsa.node.host.PartSettings;
 import io.balsa.node.status.PublishedStatus;
 import io.balsa.testing.CapturedLog;
 import io.balsa.testing.ManualClock;
@@ -83,7 +84,7 @@ class BlockedCallsTest {
         final NodeConfig config = SteppedCluster.config(1).build();
         final NodePages pages = new NodePages(
                 config,
-                new PublishedStatus(config, clock),
+                new PublishedStatus(PartSettings.timing(config), clock),
                 blocked,
                 () -> unansweredTicks,
                 () -> null,

@@ -9,8 +9,8 @@ import io.balsa.consensus.RecoveredState;
 import io.balsa.consensus.Role;
 import io.balsa.consensus.TermTable;
 import io.balsa.consensus.membership.Membership;
+import io.balsa.node.host.PartSettings;
 import io.balsa.node.replica.LaterMembers;
-import io.balsa.node.settings.PartSettings;
 import java.nio.file.Path;
 import java.util.function.IntPredicate;
 import org.junit.jupiter.api.Test;
@@ -238,7 +238,7 @@ class FirstElectionTest {
                         .ticks(
                                 settings.getInt(NodeSetting.ELECTION_TICKS),
                                 settings.getInt(NodeSetting.HEARTBEAT_TICKS))
-                        .leaseDurationNs(PartSettings.leaseNs(settings))
+                        .leaseDurationNs(PartSettings.timing(settings).leaseNs())
                         .build(),
                 state);
     }
@@ -246,7 +246,7 @@ class FirstElectionTest {
     private LaterMembers laterMembers(
             final NodeConfig settings, final Raft raft, final IntPredicate isConnected, final IntPredicate withLog) {
         hasLog = withLog;
-        return new LaterMembers(settings, raft, () -> nodeIds, isConnected);
+        return new LaterMembers(PartSettings.replicaConfig(settings), raft, () -> nodeIds, isConnected);
     }
 
     private void tick(final Raft raft, final LaterMembers election, final int times) {

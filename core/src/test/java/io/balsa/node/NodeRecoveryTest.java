@@ -8,6 +8,7 @@ import io.balsa.consensus.membership.Membership;
 import io.balsa.disk.SimDisk;
 import io.balsa.log.directory.NodeStorage;
 import io.balsa.node.host.HostFiles;
+import io.balsa.node.host.PartSettings;
 import io.balsa.node.replica.NodeRecovery;
 import io.balsa.snapshot.SnapshotWriter;
 import io.balsa.testing.Slow;
@@ -43,7 +44,7 @@ class NodeRecoveryTest {
     void shouldUseTheCommitIndexOnlyIfTheLogContainsTheEntry(
             final long lostIndex, final long notedIndex, final long notedTerm, final long committedIndex) {
         try (NodeStorage storage = HostFiles.openNode(environment, config, () -> {})) {
-            final NodeRecovery first = NodeRecovery.open(disk, config, storage);
+            final NodeRecovery first = NodeRecovery.open(disk, PartSettings.replicaConfig(config), storage);
             for (int index = 1; index <= ENTRIES; index++) {
                 storage.files().append(index, 1, EntryType.NO_OP, EMPTY, 0, 0);
             }
@@ -55,7 +56,7 @@ class NodeRecoveryTest {
         }
 
         try (NodeStorage storage = HostFiles.openNode(environment, config, () -> {})) {
-            final NodeRecovery recovery = NodeRecovery.open(disk, config, storage);
+            final NodeRecovery recovery = NodeRecovery.open(disk, PartSettings.replicaConfig(config), storage);
             assertThat(recovery.recoveredState().commitIndex()).isEqualTo(committedIndex);
         }
     }
@@ -70,7 +71,7 @@ class NodeRecoveryTest {
         final NodeConfig small = config(config -> config.set(NodeSetting.SEGMENT_BYTES, 128 << 10));
         final UnsafeBuffer payload = new UnsafeBuffer(new byte[1_000]);
         try (NodeStorage storage = HostFiles.openNode(environment, small, () -> {})) {
-            final NodeRecovery first = NodeRecovery.open(disk, small, storage);
+            final NodeRecovery first = NodeRecovery.open(disk, PartSettings.replicaConfig(small), storage);
             for (int index = 1; index <= 400; index++) {
                 storage.files().append(index, 1, EntryType.COMMAND, payload, 0, payload.capacity());
             }
@@ -83,7 +84,7 @@ class NodeRecoveryTest {
         disk.leaveRoom(0);
 
         try (NodeStorage storage = HostFiles.openNode(environment, small, () -> {})) {
-            final NodeRecovery recovery = NodeRecovery.open(disk, small, storage);
+            final NodeRecovery recovery = NodeRecovery.open(disk, PartSettings.replicaConfig(small), storage);
             assertThat(recovery.log().lastIndex()).isEqualTo(snapshotIndex);
             assertThat(recovery.recoveredState().commitIndex()).isEqualTo(snapshotIndex);
         }
@@ -93,13 +94,13 @@ class NodeRecoveryTest {
     @Test
     void shouldRememberItsVote() {
         try (NodeStorage storage = HostFiles.openNode(environment, config, () -> {})) {
-            NodeRecovery.open(disk, config, storage).state().store(5, 2);
+            NodeRecovery.open(disk, PartSettings.replicaConfig(config), storage).state().store(5, 2);
             storage.sync().request(1);
             storage.sync().doWork();
         }
 
         try (NodeStorage storage = HostFiles.openNode(environment, config, () -> {})) {
-            assertThat(NodeRecovery.open(disk, config, storage).recoveredState())
+            assertThat(NodeRecovery.open(disk, PartSettings.replicaConfig(config), storage).recoveredState())
                     .extracting(RecoveredState::term, RecoveredState::votedFor)
                     .containsExactly(5L, 2);
         }

@@ -8,6 +8,7 @@ import io.balsa.consensus.membership.Membership;
 import io.balsa.consensus.membership.MembershipChange;
 import io.balsa.consensus.membership.MembershipChange.Operation;
 import io.balsa.node.host.HostThreads;
+import io.balsa.node.host.PartSettings;
 import io.balsa.node.status.PublishedStatus;
 import io.balsa.testing.Allocation;
 import io.balsa.testing.Slow;
@@ -28,15 +29,14 @@ class NodeStatusTest {
 
     private final HostThreads threads = new HostThreads(Thread::new, 1);
     private final NodeStatus status = new NodeStatus(
-            new PublishedStatus(
-                    NodeConfig.builder()
+            new PublishedStatus(PartSettings.timing(NodeConfig.builder()
                             .clusterId(7)
                             .nodeId(1)
                             .members(new Member(1, "unused", 1, 2))
                             .dataDirectory(Path.of("unused"))
-                            .build(),
+                            .build()),
                     SystemNanoClock.INSTANCE),
-            threads);
+            List::of, threads);
     private long sum;
 
     @Test

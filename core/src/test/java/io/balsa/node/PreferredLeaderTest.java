@@ -6,7 +6,7 @@ import io.balsa.consensus.RaftConfig;
 import io.balsa.consensus.membership.MembershipChange;
 import io.balsa.consensus.membership.MembershipChange.Operation;
 import io.balsa.disk.SimDisk;
-import io.balsa.node.settings.PartSettings;
+import io.balsa.node.host.PartSettings;
 import io.balsa.testing.Slow;
 import io.balsa.testing.Spin;
 import io.balsa.testing.Thorough;
@@ -170,7 +170,7 @@ class PreferredLeaderTest {
     }
 
     private int stepsPerElectionTimeout() {
-        return (int) (PartSettings.electionTimeoutNs(cluster.node(1).config()) / SteppedCluster.NS_PER_CYCLE);
+        return (int) (PartSettings.timing(cluster.node(1).config()).electionTimeoutNs() / SteppedCluster.NS_PER_CYCLE);
     }
 
     private void steps(final int count) {

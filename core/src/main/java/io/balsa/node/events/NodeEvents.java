@@ -8,8 +8,6 @@ import io.balsa.consensus.membership.Membership;
 import io.balsa.disk.PathText;
 import io.balsa.disk.StorageException;
 import io.balsa.log.segment.CutTail;
-import io.balsa.node.Member;
-import io.balsa.node.NodeConfig;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -28,16 +26,16 @@ public final class NodeEvents {
     private NodeEvents() {}
 
     public static void recovered(
-            final NodeConfig config, final long term, final long firstIndex, final long lastIndex) {
+            final int nodeId, final Path directory, final long term, final long firstIndex, final long lastIndex, final List<?> members) {
         log(
                 System.Logger.Level.INFO,
                 "node {0} recovered: dataDirectory={1}, term={2}, log={3}..{4}, members={5}",
-                config.nodeId(),
-                config.dataDirectory().toAbsolutePath(),
+                nodeId,
+                directory.toAbsolutePath(),
                 term,
                 firstIndex,
                 lastIndex,
-                config.members());
+                members);
     }
 
     public static void memoryLow(final int nodeId, final long machineBytes, final long neededBytes) {
@@ -357,18 +355,18 @@ public final class NodeEvents {
                 e.getMessage());
     }
 
-    public static void addressLearned(final int nodeId, final Member member) {
+    public static void addressLearned(final int nodeId, final String member) {
         EventLog.logForHost(System.Logger.Level.INFO, "node {0} uses an announced address: member={1}", nodeId, member);
     }
 
     /** @param isAnswered whether this node announces its own address again, to replace the wrong one on the other members */
-    public static void otherAddressAnnounced(final Member self, final String other, final boolean isAnswered) {
+    public static void otherAddressAnnounced(final int nodeId, final String own, final String other, final boolean isAnswered) {
         EventLog.logForHost(
                 System.Logger.Level.WARNING,
                 "node {0} has an address that differs from the one that the"
                         + " other members know: own={1}, known={2}; {3}",
-                self.nodeId(),
-                self.address(),
+                nodeId,
+                own,
                 other,
                 isAnswered
                         ? "the node now announces its own address again. Make sure that no process"
@@ -395,15 +393,15 @@ public final class NodeEvents {
                 e.getMessage());
     }
 
-    public static void hostRecovered(final NodeConfig config, final int groups, final int loops) {
+    public static void hostRecovered(final int nodeId, final Path directory, final int groups, final int loops, final List<?> members) {
         log(
                 System.Logger.Level.INFO,
                 "host {0} recovered: dataDirectory={1}, groups={2}, loops={3}, members={4}",
-                config.nodeId(),
-                config.dataDirectory().toAbsolutePath(),
+                nodeId,
+                directory.toAbsolutePath(),
                 groups,
                 loops,
-                config.members());
+                members);
     }
 
     public static void replicaFailed(final int nodeId, final Throwable error) {

@@ -16,8 +16,10 @@ import io.balsa.node.events.NodeEvents;
 import io.balsa.node.host.Host;
 import io.balsa.node.host.HostFiles;
 import io.balsa.node.host.NodeMetrics;
+import io.balsa.node.host.PartSettings;
 import io.balsa.node.host.Resources;
 import io.balsa.node.host.Stalls;
+import io.balsa.node.host.StatusView;
 import io.balsa.node.placement.PeerCalls;
 import io.balsa.node.replica.Replica;
 import io.balsa.node.status.PublishedStatus;
@@ -27,7 +29,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.IntFunction;
 import org.agrona.concurrent.Agent;
 import org.jspecify.annotations.Nullable;
@@ -59,7 +60,7 @@ public final class GroupHost {
             final Environment environment,
             final NodeConfig config,
             final IntFunction<? extends StateMachine> machines,
-            final Function<PublishedStatus, NodeStatus> view) {
+            final StatusView view) {
         final Resources resources = new Resources();
         resources.add(environment);
         try {
@@ -82,7 +83,7 @@ public final class GroupHost {
                     .layout()
                     .afterRepair(() -> loops.forEach(loop -> loop.log().onRepaired()));
             final PeerCalls calls = new PeerCalls(
-                    config,
+                    PartSettings.placementConfig(config),
                     loops.get(0).router().placement(),
                     host.addresses()::addressedIds,
                     loops.get(0),
@@ -90,9 +91,9 @@ public final class GroupHost {
             groups = resources.add(new Groups(host, loops, tasks, calls, machines, view));
             groups.finishRemovals();
             stored = groups.listStored();
-            NodeEvents.hostRecovered(config, groups.groups().length, loops.size());
+            NodeEvents.hostRecovered(config.nodeId(), config.dataDirectory(), groups.groups().length, loops.size(), config.members());
             openPorts();
-            final NodeStatus process = view.apply(new PublishedStatus(config, environment.clock()));
+            final NodeStatus process = view.of(new PublishedStatus(host.timing(), environment.clock()), List::of);
             restores = resources.add(new RestoreDesk(host, groups.restores()));
             desk = new RemoteAdmin(groups, restores, process, host, calls);
             host.clientPort().useDesk(desk);

@@ -19,6 +19,7 @@ import io.balsa.node.host.Doorbell;
 import io.balsa.node.host.Host;
 import io.balsa.node.host.HostFiles;
 import io.balsa.node.host.Loop;
+import io.balsa.node.host.PartSettings;
 import io.balsa.node.host.StatusReplies;
 import io.balsa.node.replica.GroupSeat;
 import io.balsa.node.replica.HostServices;
@@ -33,7 +34,6 @@ import io.balsa.node.replica.peers.AnnouncementHandler;
 import io.balsa.node.replica.peers.PeerRouter;
 import io.balsa.node.replica.peers.ReplicaLinks;
 import io.balsa.node.replica.requests.SessionOwners;
-import io.balsa.node.settings.PartSettings;
 import io.balsa.node.snapshot.SnapshotThread;
 import io.balsa.node.status.StageRecorder;
 import java.util.ArrayList;
@@ -105,9 +105,9 @@ final class GroupLoop implements Chores, Executor {
                 loop.services().applyMemory().scratch().running(),
                 isFirst ? connectionId -> host.clientPort().tellBusy(connectionId) : connectionId -> {});
         fitness = new LoopFitness(
-                host.environment().clock(), calls, loop.stall(), PartSettings.electionTimeoutNs(config));
+                host.environment().clock(), calls, loop.stall(), PartSettings.timing(config).electionTimeoutNs());
         router = new PeerRouter(
-                config,
+                host.timing(),
                 number,
                 isFirst ? host.addresses() : AnnouncementHandler.NONE,
                 host.networkCounters(),
@@ -165,7 +165,7 @@ final class GroupLoop implements Chores, Executor {
     /** Creates the state of a replica. The caller loads its snapshot, and then calls {@link #start}. */
     StartingState prepare(final HostedGroup group, final NodeRecovery recovery) {
         final StartingState state = new StartingState(
-                host.config(), recovery, group.machine(), loop.services().forGroup(group.id));
+                host.replicaConfig(), recovery, group.machine(), loop.services().forGroup(group.id));
         group.onPrepared(state);
         return state;
     }
@@ -187,7 +187,7 @@ final class GroupLoop implements Chores, Executor {
         final Slot slot = replicas.newSlot();
         final ReplicaLinks links = router.newLinks(group.id);
         final ReplicaBuilder builder = new ReplicaBuilder(
-                config,
+                host.replicaConfig(),
                 new GroupSeat(
                         group.id,
                         group.firstMembers(),
@@ -220,7 +220,7 @@ final class GroupLoop implements Chores, Executor {
                 loop.ingress().forGroup(group.id),
                 front,
                 new SessionOwners(
-                        host.config(),
+                        host.replicaConfig(),
                         host.environment().clock(),
                         replica.applier(),
                         replica.log(),

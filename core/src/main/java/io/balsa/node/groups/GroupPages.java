@@ -10,7 +10,6 @@ import io.balsa.monitoring.MetricsText;
 import io.balsa.node.host.BlockedCalls;
 import io.balsa.node.host.Host;
 import io.balsa.node.host.NodePages;
-import io.balsa.node.settings.PartSettings;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
@@ -73,7 +72,7 @@ record GroupPages(Host host, Groups groups, Readiness readiness, List<Metric> me
         }
         for (final BlockedCalls watch : host.watches()) {
             final long blockedNs = watch.blockedNs();
-            if (!watch.hasApplyThread() && blockedNs > PartSettings.electionTimeoutNs(host.config())) {
+            if (!watch.hasApplyThread() && blockedNs > host.timing().electionTimeoutNs()) {
                 return NodePages.blockedPage(watch, blockedNs);
             }
         }

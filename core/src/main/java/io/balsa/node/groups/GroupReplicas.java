@@ -5,9 +5,9 @@ import io.balsa.gateway.ring.IngressHandler;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeSetting;
 import io.balsa.node.events.GroupEvents;
+import io.balsa.node.host.PartSettings;
 import io.balsa.node.host.Replicas;
 import io.balsa.node.replica.Replica;
-import io.balsa.node.settings.PartSettings;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
@@ -59,7 +59,7 @@ final class GroupReplicas implements Replicas {
         electionTicks = config.getInt(NodeSetting.ELECTION_TICKS);
         isOnlyLoop = config.get(NodeSetting.HOST_LOOPS) == 1;
         ticks = new TickList(electionTicks);
-        applyLimitNs = PartSettings.tickNs(config) / APPLY_SHARES_PER_TICK;
+        applyLimitNs = PartSettings.timing(config).tickNs() / APPLY_SHARES_PER_TICK;
     }
 
     /** Sets the handler that gets each replica that has failed. It must {@link #remove} the replica. */

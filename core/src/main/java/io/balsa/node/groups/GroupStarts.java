@@ -11,12 +11,12 @@ import io.balsa.node.NodeConfig;
 import io.balsa.node.events.NodeEvents;
 import io.balsa.node.events.OriginEvents;
 import io.balsa.node.host.Host;
+import io.balsa.node.host.PartSettings;
 import io.balsa.node.replica.NewGroup;
 import io.balsa.node.replica.NodeRecovery;
 import io.balsa.node.replica.SplitHost;
 import io.balsa.node.replica.StartingState;
 import io.balsa.node.replica.peers.ReplacedByRestore;
-import io.balsa.node.settings.PartSettings;
 import io.balsa.snapshot.SnapshotDisk;
 import io.balsa.snapshot.SnapshotStore;
 import io.balsa.statemachine.DiskStateMachine;
@@ -189,7 +189,7 @@ final class GroupStarts {
             final OpenFolder folder,
             final @Nullable NewGroup split) {
         group.loop.events().enter(group.id);
-        final NodeRecovery recovery = NodeRecovery.open(host.config(), storage, folder.snapshots());
+        final NodeRecovery recovery = NodeRecovery.open(host.replicaConfig(), storage, folder.snapshots());
         if (split != null) {
             recovery.startAsNew(folder.state());
         } else if (folder.state() != null) {

@@ -9,8 +9,8 @@ import io.balsa.log.state.Origin;
 import io.balsa.log.state.OriginMark;
 import io.balsa.monitoring.Callbacks;
 import io.balsa.monitoring.Logs;
-import io.balsa.node.NodeStatus;
 import io.balsa.node.host.Host;
+import io.balsa.node.host.StatusView;
 import io.balsa.node.placement.PeerCalls;
 import io.balsa.node.replica.NewGroup;
 import io.balsa.node.replica.Replica;
@@ -26,7 +26,6 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.IntConsumer;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
@@ -70,7 +69,7 @@ public final class Groups implements AutoCloseable {
     private final Host host;
     private final List<GroupLoop> loops;
     private final Executor worker;
-    private final Function<PublishedStatus, NodeStatus> view;
+    private final StatusView view;
     private final GroupOperations operations;
     private final GroupFolders folders;
     private final GroupLives lives;
@@ -94,7 +93,7 @@ public final class Groups implements AutoCloseable {
             final Executor worker,
             final PeerCalls calls,
             final IntFunction<? extends StateMachine> machines,
-            final Function<PublishedStatus, NodeStatus> view) {
+            final StatusView view) {
         this.host = host;
         this.loops = loops;
         this.worker = worker;
@@ -365,9 +364,9 @@ public final class Groups implements AutoCloseable {
 
     HostedGroup newGroup(final int groupId, final Membership firstMembers) {
         final PublishedStatus published =
-                new PublishedStatus(host.config(), host.environment().clock());
+                new PublishedStatus(host.timing(), host.environment().clock());
         final HostedGroup group =
-                new HostedGroup(groupId, firstMembers, loopOf(groupId), published, view.apply(published));
+                new HostedGroup(groupId, firstMembers, loopOf(groupId), published, view.of(published, host.addresses()::members));
         group.outlivedEnd = isOpen() ? holdings.inventory().get().endOf(groupId) : 0;
         return group;
     }

@@ -51,7 +51,7 @@ final class Holdings {
         this.groups = groups;
         clock = host.environment().clock();
         inventory = new InventoryExchange(
-                host.config(),
+                host.replicaConfig(),
                 host.closing(new InventoryFile(
                         host.environment().disk(), host.config().dataDirectory(), worker)),
                 groups.loops().get(0).router().placement(),

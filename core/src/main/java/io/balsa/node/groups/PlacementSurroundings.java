@@ -7,6 +7,7 @@ import io.balsa.monitoring.Metric;
 import io.balsa.node.NodeSetting;
 import io.balsa.node.host.AddressExchange;
 import io.balsa.node.host.Host;
+import io.balsa.node.host.PartSettings;
 import io.balsa.node.placement.InventoryExchange;
 import io.balsa.node.placement.PeerCalls;
 import io.balsa.node.placement.Placement;
@@ -30,8 +31,9 @@ record PlacementSurroundings(AddressExchange addresses, RemoteAdmin admin, Inven
         first.tickAlso(calls::tick);
         if (host.config().isOn(NodeSetting.PLACEMENT)) {
             final Placement placement = new Placement(
-                    host.config(),
-                    host.environment(),
+                    PartSettings.placementConfig(host.config()),
+                    host.environment().disk(),
+                    host.environment().clock(),
                     first.router(),
                     calls,
                     new PlacementSurroundings(host.addresses(), admin, exchange),

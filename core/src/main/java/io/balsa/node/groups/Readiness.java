@@ -8,10 +8,10 @@ import io.balsa.node.groups.LedGroups.Place;
 import io.balsa.node.host.AddressExchange;
 import io.balsa.node.host.Host;
 import io.balsa.node.host.NodePages;
+import io.balsa.node.host.PartSettings;
 import io.balsa.node.placement.InventoryExchange;
 import io.balsa.node.placement.PeerCalls;
 import io.balsa.node.replica.peers.PlacementMessages;
-import io.balsa.node.settings.PartSettings;
 import io.balsa.node.status.PublishedStatus.Figure;
 import java.util.HashMap;
 import java.util.List;
@@ -73,7 +73,7 @@ final class Readiness {
         founding = host.founding();
         inventory = groups.holdings().inventory();
         wire = groups.loops().get(0).router().placement();
-        patienceNs = PATIENCE_ELECTIONS * PartSettings.electionTimeoutNs(config);
+        patienceNs = PATIENCE_ELECTIONS * PartSettings.timing(config).electionTimeoutNs();
         startNs = clock.nanoTime();
         checkedAtNs = startNs;
     }

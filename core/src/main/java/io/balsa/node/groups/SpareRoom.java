@@ -4,8 +4,8 @@ import io.balsa.node.Environment;
 import io.balsa.node.HeapUse;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeSetting;
+import io.balsa.node.host.PartSettings;
 import io.balsa.node.replica.Replica;
-import io.balsa.node.settings.PartSettings;
 import io.balsa.node.status.PublishedStatus.Figure;
 import io.balsa.snapshot.SnapshotStore;
 import java.util.HashMap;
@@ -60,7 +60,7 @@ final class SpareRoom {
         this.environment = environment;
         this.groups = groups;
         freeBytes = environment.disk().freeBytes(config.dataDirectory());
-        patienceNs = PATIENCE_ELECTIONS * PartSettings.electionTimeoutNs(config);
+        patienceNs = PATIENCE_ELECTIONS * PartSettings.timing(config).electionTimeoutNs();
         nextSegmentsBytes =
                 2 * config.get(NodeSetting.SEGMENT_BYTES) * groups.loops().size();
     }

@@ -1,6 +1,6 @@
 package io.balsa.node.groups;
 
-import io.balsa.node.settings.PartSettings;
+import io.balsa.node.host.PartSettings;
 import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 

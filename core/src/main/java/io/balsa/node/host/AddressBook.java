@@ -2,8 +2,8 @@ package io.balsa.node.host;
 
 import io.balsa.network.Announcement;
 import io.balsa.node.Member;
+import io.balsa.node.MemberSettings;
 import io.balsa.node.NodeConfig;
-import io.balsa.node.settings.MemberSettings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
@@ -61,7 +61,7 @@ final class AddressBook {
         // A node that has announced an address before must announce its current address, even if the setting
         // "advertise" is not set. Otherwise, the members would keep the old address.
         final Announcement own = own();
-        if (own == null ? MemberSettings.isAdvertised(config) : !MemberSettings.isWildcard(config.self())) {
+        if (own == null ? PartSettings.isAdvertised(config) : !MemberSettings.isWildcard(config.self())) {
             mergeFirstHand(new Announcement(config.nodeId(), 1, config.self().address()));
         }
     }

@@ -5,7 +5,6 @@ import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeSetting;
 import io.balsa.node.ThreadingMode;
 import io.balsa.node.events.FlightEvents;
-import io.balsa.node.settings.PartSettings;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
@@ -45,7 +44,7 @@ final class CyclePace {
         nodeId = config.nodeId();
         this.clock = clock;
         this.arrivals = arrivals;
-        ticks = new TickSource(PartSettings.tickNs(config), clock.nanoTime());
+        ticks = new TickSource(PartSettings.timing(config).tickNs(), clock.nanoTime());
         waitsWhenIdle = config.threadingMode() != ThreadingMode.INVOKER;
         spinNs = TimeUnit.MICROSECONDS.toNanos(config.get(NodeSetting.IDLE_SPIN_US));
     }

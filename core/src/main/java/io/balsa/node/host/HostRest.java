@@ -3,7 +3,6 @@ package io.balsa.node.host;
 import io.balsa.log.segment.ParkUntil;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeSetting;
-import io.balsa.node.settings.PartSettings;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -31,8 +30,8 @@ final class HostRest {
         this.replicas = replicas;
         this.threads = threads;
         mostTicks =
-                Math.min(LONGEST_SLEEP_NS / PartSettings.tickNs(config), config.get(NodeSetting.ELECTION_TICKS) / 4);
-        cycleAfterNs = PartSettings.electionTimeoutNs(config);
+                Math.min(LONGEST_SLEEP_NS / PartSettings.timing(config).tickNs(), config.get(NodeSetting.ELECTION_TICKS) / 4);
+        cycleAfterNs = PartSettings.timing(config).electionTimeoutNs();
         workedAtNs = nowNs;
     }
 

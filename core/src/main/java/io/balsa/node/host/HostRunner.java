@@ -10,7 +10,6 @@ import io.balsa.node.NodeConfig;
 import io.balsa.node.ThreadingMode;
 import io.balsa.node.events.NodeEvents;
 import io.balsa.node.replica.Replica;
-import io.balsa.node.settings.PartSettings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;

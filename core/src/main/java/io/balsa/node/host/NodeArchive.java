@@ -13,7 +13,6 @@ import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeSetting;
 import io.balsa.node.events.NodeEvents;
 import io.balsa.node.replica.NodeRecovery;
-import io.balsa.node.settings.PartSettings;
 import io.balsa.node.status.PublishedStatus;
 import io.balsa.node.status.StateAge;
 import io.balsa.snapshot.SnapshotFile;
@@ -66,7 +65,7 @@ public final class NodeArchive implements Agent, AutoCloseable {
         }
         // A follower notices the loss of its leader within two election timeouts. A leader notices the loss of its
         // majority in the same time.
-        final long unnoticedMs = TimeUnit.NANOSECONDS.toMillis(2 * PartSettings.electionTimeoutNs(config));
+        final long unnoticedMs = TimeUnit.NANOSECONDS.toMillis(2 * PartSettings.timing(config).electionTimeoutNs());
         final ArchiveConfig settings = new ArchiveConfig(
                 directory.toAbsolutePath(), nodeId, config.get(NodeSetting.ARCHIVE_BYTES), unnoticedMs);
         final Source source = new Source(

@@ -7,7 +7,6 @@ import io.balsa.monitoring.Metric;
 import io.balsa.monitoring.MetricsText;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeSetting;
-import io.balsa.node.settings.PartSettings;
 import io.balsa.node.status.PublishedStatus;
 import io.balsa.node.status.PublishedStatus.Figure;
 import java.util.List;
@@ -110,7 +109,7 @@ public final class NodePages {
             return live();
         }
         final long blockedNs = blocked.blockedNs();
-        if (blockedNs > PartSettings.electionTimeoutNs(config)) {
+        if (blockedNs > PartSettings.timing(config).electionTimeoutNs()) {
             return blockedPage(blocked, blockedNs);
         }
         if (status.isQuarantined()) {
@@ -159,6 +158,6 @@ public final class NodePages {
      * normally delays a commit no longer than an election would (dissertation, 4.2.1).
      */
     private static long longestElectionNs(final NodeConfig config) {
-        return 2 * PartSettings.electionTimeoutNs(config);
+        return 2 * PartSettings.timing(config).electionTimeoutNs();
     }
 }

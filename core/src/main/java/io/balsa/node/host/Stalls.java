@@ -2,7 +2,6 @@ package io.balsa.node.host;
 
 import io.balsa.monitoring.HttpPage;
 import io.balsa.node.NodeSetting;
-import io.balsa.node.settings.PartSettings;
 import io.balsa.node.snapshot.ViewCalls;
 import java.util.HashMap;
 import java.util.Map;

@@ -20,7 +20,6 @@ import io.balsa.node.NodeSetting;
 import io.balsa.node.NodeStatus;
 import io.balsa.node.replica.HostServices;
 import io.balsa.node.replica.Replica;
-import io.balsa.node.replica.peers.Zones;
 import java.nio.charset.StandardCharsets;
 import java.util.function.Supplier;
 
@@ -107,7 +106,7 @@ public final class StatusReplies implements StatusSource {
                 .badClientFrames(clients.get().badFrames())
                 .connections((int) clients.get().connections())
                 .newestCommandVersion(replica.features().ownCommandVersion())
-                .zone(Zones.of(config))
+                .zone(config.getInt(NodeSetting.ZONE))
                 .witness(config.isOn(NodeSetting.WITNESS) ? 1 : 0)
                 .syncMode(config.syncPolicy() == SyncPolicy.NEVER ? SyncMode.NEVER : SyncMode.EVERY_BATCH)
                 .putDataDirectory(dataDirectory, 0, Math.min(dataDirectory.length, ClientFrame.MAX_STATUS_TEXT_LENGTH));

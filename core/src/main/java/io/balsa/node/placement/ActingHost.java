@@ -8,9 +8,8 @@ import io.balsa.client.hosts.HostPage;
 import io.balsa.client.hosts.Inventory;
 import io.balsa.client.hosts.PlacementMarks;
 import io.balsa.client.hosts.Targets;
-import io.balsa.node.NodeConfig;
-import io.balsa.node.NodeSetting;
 import io.balsa.node.placement.PlacementPolicy.Decision;
+import io.balsa.node.settings.PlacementConfig;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -68,7 +67,7 @@ final class ActingHost {
     private boolean hasNews;
 
     ActingHost(
-            final NodeConfig config,
+            final PlacementConfig config,
             final PeerCalls calls,
             final HostWatch watch,
             final MarkFile marks,
@@ -81,21 +80,17 @@ final class ActingHost {
         this.loop = loop;
         this.worker = worker;
         final Targets targets = new Targets();
-        policy = new PlacementPolicy(config.get(NodeSetting.PLACEMENT_REPLACE_MS), targets, inventory);
-        moves = new Moves(calls, targets, config.getInt(NodeSetting.PLACEMENT_MOVES));
-        electionMs = electionMs(config);
+        policy = new PlacementPolicy(config.replaceMs(), targets, inventory);
+        moves = new Moves(calls, targets, config.moves());
+        electionMs = config.electionMs();
         leastElections = surveyElections(config);
         surveyElections = leastElections;
     }
 
-    static long electionMs(final NodeConfig config) {
-        return config.get(NodeSetting.ELECTION_TICKS) * config.get(NodeSetting.TICK_MS);
-    }
-
     /** Returns the shortest time between two surveys, in election timeouts. */
-    static int surveyElections(final NodeConfig config) {
+    static int surveyElections(final PlacementConfig config) {
         final long fitting =
-                config.get(NodeSetting.PLACEMENT_REPLACE_MS) / LEAST_SURVEYS_PER_REPLACEMENT / electionMs(config);
+                config.replaceMs() / LEAST_SURVEYS_PER_REPLACEMENT / config.electionMs();
         return (int) Math.max(1, Math.min(USUAL_SURVEY_ELECTIONS, fitting));
     }
 
@@ -126,7 +121,7 @@ final class ActingHost {
         seenMarks = marks.get();
         if (hasNews) {
             moves.stopSpreading();
-            looksLeft = Math.min(looksLeft, leastElections * Placement.LOOKS_PER_ELECTION);
+            looksLeft = Math.min(looksLeft, leastElections * PlacementConfig.LOOKS_PER_ELECTION);
         }
     }
 
@@ -164,7 +159,7 @@ final class ActingHost {
         surveyElections = leastElections
                 + hosts.stream().mapToInt(host -> host.replicas().size()).sum() / REPLICAS_PER_ELECTION;
         isPlanning = true;
-        planLooksLeft = PLAN_SURVEYS * surveyElections * Placement.LOOKS_PER_ELECTION;
+        planLooksLeft = PLAN_SURVEYS * surveyElections * PlacementConfig.LOOKS_PER_ELECTION;
         final PlacementMarks merged = marks.get();
         final boolean isDone = moves.isDone();
         return CompletableFuture.supplyAsync(
@@ -173,7 +168,7 @@ final class ActingHost {
 
     /** The renewal comes after the next survey of a small cluster, and before a host that has just started tries to act. */
     private HostCall nextClaim() {
-        claimLooksLeft = leastElections * Placement.LOOKS_PER_ELECTION * 3 / 2;
+        claimLooksLeft = leastElections * PlacementConfig.LOOKS_PER_ELECTION * 3 / 2;
         return marks.get().call((CLAIM_SURVEYS * leastElections + PeerCalls.TIMEOUT_ELECTIONS) * electionMs);
     }
 
@@ -213,7 +208,7 @@ final class ActingHost {
             groupsWithoutTarget = decision.groupsWithoutTarget();
             moves.replace(decision);
         }
-        looksLeft = surveyElections * Placement.LOOKS_PER_ELECTION;
+        looksLeft = surveyElections * PlacementConfig.LOOKS_PER_ELECTION;
     }
 
     String activity() {

@@ -3,6 +3,7 @@ package io.balsa.node.placement;
 import io.balsa.disk.Disk;
 import io.balsa.disk.DiskFile;
 import io.balsa.disk.WholeFile;
+import io.balsa.monitoring.Logs;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -20,6 +21,8 @@ import java.util.zip.CRC32C;
  * <p>Threading: one caller at a time. The calls block.
  */
 record CopiedFile(Disk disk, Path path) {
+    private static final System.Logger LOGGER = Logs.named("io.balsa.node");
+
     private static final int MAX_BYTES = 256 << 20;
 
     byte[] read() {
@@ -34,7 +37,7 @@ record CopiedFile(Disk disk, Path path) {
             }
             return Arrays.copyOfRange(in.array(), Integer.BYTES, in.capacity());
         } catch (final IOException e) {
-            Placement.LOGGER.log(
+            LOGGER.log(
                     System.Logger.Level.WARNING,
                     "the other hosts must replace a file that cannot be read: file=" + path + ", cause=" + e);
             return new byte[0];

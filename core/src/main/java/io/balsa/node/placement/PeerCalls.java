@@ -4,9 +4,9 @@ import io.balsa.client.ClientException;
 import io.balsa.client.ResponseStatus;
 import io.balsa.client.hosts.HostCall;
 import io.balsa.client.hosts.HostDesk.Answer;
-import io.balsa.node.NodeConfig;
 import io.balsa.node.replica.peers.HostWire;
 import io.balsa.node.replica.peers.PlacementMessages;
+import io.balsa.node.settings.PlacementConfig;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -52,7 +52,7 @@ public final class PeerCalls implements PlacementMessages.Handler {
     private static final int RELAY_HEAD_BYTES = 3 * Integer.BYTES;
     public static final int MAX_ANSWER_BYTES = PlacementMessages.MAX_BODY_BYTES - RELAY_HEAD_BYTES;
 
-    private static final int REPEAT_LOOKS = TIMEOUT_ELECTIONS / 2 * Placement.LOOKS_PER_ELECTION;
+    private static final int REPEAT_LOOKS = TIMEOUT_ELECTIONS / 2 * PlacementConfig.LOOKS_PER_ELECTION;
     private static final int RELAYED = -2;
 
     /** The answer of a relay that does not reach the receiver. */
@@ -87,7 +87,7 @@ public final class PeerCalls implements PlacementMessages.Handler {
      * @param timeMs the time of day, which makes the ids of the calls differ from those before a restart
      */
     public PeerCalls(
-            final NodeConfig config,
+            final PlacementConfig config,
             final HostWire wire,
             final Supplier<int[]> knownIds,
             final Executor loop,
@@ -96,7 +96,7 @@ public final class PeerCalls implements PlacementMessages.Handler {
         this.wire = wire;
         this.knownIds = knownIds;
         this.loop = loop;
-        lookNs = TimeUnit.MILLISECONDS.toNanos(Placement.lookMs(config));
+        lookNs = TimeUnit.MILLISECONDS.toNanos(config.lookMs());
         lastId = timeMs << Short.SIZE;
     }
 

@@ -6,18 +6,18 @@ import io.balsa.client.hosts.HostCall;
 import io.balsa.client.hosts.HostDesk.Answer;
 import io.balsa.client.hosts.Inventory;
 import io.balsa.client.hosts.PlacementMarks;
+import io.balsa.disk.Disk;
 import io.balsa.monitoring.Logs;
 import io.balsa.monitoring.Metric;
-import io.balsa.node.Environment;
-import io.balsa.node.NodeConfig;
-import io.balsa.node.NodeSetting;
 import io.balsa.node.replica.peers.PeerRouter;
+import io.balsa.node.settings.PlacementConfig;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import org.agrona.concurrent.NanoClock;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,9 +27,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Placement {
     static final System.Logger LOGGER = Logs.named("io.balsa.node");
-
-    /** A <em>look</em> is the tick of placement. */
-    static final int LOOKS_PER_ELECTION = 4;
 
     /** What placement uses of its host. */
     public interface Surroundings {
@@ -43,7 +40,7 @@ public final class Placement {
         CompletableFuture<Answer> obey(HostCall call, int maxBytes);
     }
 
-    private final NodeConfig config;
+    private final PlacementConfig config;
     private final Surroundings host;
     private final HostWatch watch;
     private final MarkFile marks;
@@ -70,8 +67,9 @@ public final class Placement {
 
     /** @param worker runs the tasks that may take long */
     public Placement(
-            final NodeConfig config,
-            final Environment environment,
+            final PlacementConfig config,
+            final Disk disk,
+            final NanoClock clock,
             final PeerRouter router,
             final PeerCalls calls,
             final Surroundings host,
@@ -84,17 +82,13 @@ public final class Placement {
                 host::knownIds,
                 router::hears,
                 router::isConnected,
-                config.get(NodeSetting.PLACEMENT_REPLACE_MS));
-        marks = new MarkFile(environment.disk(), config.dataDirectory(), worker);
+                config.replaceMs());
+        marks = new MarkFile(disk, config.dataDirectory(), worker);
         newActing = () -> new ActingHost(config, calls, watch, marks, host::inventory, loop, worker);
-        lookMs = lookMs(config);
-        lookedAtNs = environment.clock().nanoTime();
+        lookMs = config.lookMs();
+        lookedAtNs = clock.nanoTime();
         // Time to connect, and to get the claim of a host that already acts.
-        claimLeftMs = 2L * ActingHost.surveyElections(config) * ActingHost.electionMs(config);
-    }
-
-    static long lookMs(final NodeConfig config) {
-        return Math.max(1, ActingHost.electionMs(config) / LOOKS_PER_ELECTION);
+        claimLeftMs = 2L * ActingHost.surveyElections(config) * config.electionMs();
     }
 
     public void tick(final long nowNs) {
@@ -103,7 +97,7 @@ public final class Placement {
             return;
         }
         lookedAtNs = nowNs;
-        final long countedMs = Math.min(passedMs, LOOKS_PER_ELECTION * lookMs);
+        final long countedMs = Math.min(passedMs, PlacementConfig.LOOKS_PER_ELECTION * lookMs);
         watch.look(countedMs, marks.get());
         claimLeftMs = watch.hasMajority() ? claimLeftMs - countedMs : Math.max(claimLeftMs, 0);
         if (acting != null && actingId != config.nodeId()) {
@@ -150,7 +144,7 @@ public final class Placement {
     private boolean isNextToAct() {
         return claimLeftMs < 0
                 && -claimLeftMs
-                        > Arrays.binarySearch(watch.heardIds(), config.nodeId()) * 2L * LOOKS_PER_ELECTION * lookMs;
+                        > Arrays.binarySearch(watch.heardIds(), config.nodeId()) * 2L * PlacementConfig.LOOKS_PER_ELECTION * lookMs;
     }
 
     /** Logs an activity only if more than its numbers have changed. */

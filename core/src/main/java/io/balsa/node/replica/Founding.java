@@ -3,11 +3,8 @@ package io.balsa.node.replica;
 import io.balsa.client.hosts.FoundingDesk;
 import io.balsa.consensus.FoundingProof;
 import io.balsa.consensus.FoundingProof.Verdict;
-import io.balsa.node.Environment;
-import io.balsa.node.NodeConfig;
-import io.balsa.node.NodeSetting;
 import io.balsa.node.events.EventLog;
-import io.balsa.node.settings.PartSettings;
+import io.balsa.node.settings.ReplicaConfig;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
@@ -25,7 +22,8 @@ public final class Founding implements FoundingDesk, AutoCloseable {
     private static final int NAMED_MEMBERS = 10;
 
     private final Queue<CompletableFuture<Void>> callers = new ConcurrentLinkedQueue<>();
-    private final NodeConfig config;
+    private final ReplicaConfig config;
+    private final String clientAddress;
     private final boolean needsOrder;
     private final Stage goal;
     private final int patienceTicks;
@@ -37,14 +35,18 @@ public final class Founding implements FoundingDesk, AutoCloseable {
     private String lastReason = "";
     private long sameReasonTicks;
 
-    /** @param hasGroups whether this is a host, which has nothing to elect before it gets a group */
-    public Founding(final NodeConfig config, final Environment environment, final boolean hasGroups) {
+    /**
+     * @param clientAddress where the operator reaches this node
+     * @param hasGroups whether this is a host, which has nothing to elect before it gets a group
+     */
+    public Founding(final ReplicaConfig config, final String clientAddress, final boolean needsOrder, final boolean hasGroups) {
         this.config = config;
-        needsOrder = config.firstMembers().length == 1 && !environment.isLoopback(config);
+        this.clientAddress = clientAddress;
+        this.needsOrder = needsOrder;
         goal = hasGroups ? Stage.PROVEN : Stage.FOUNDED;
-        electionsTicks = 4 * config.getInt(NodeSetting.ELECTION_TICKS);
-        patienceTicks = PartSettings.leaderWaitTicks(config);
-        listeningTicksLeft = LaterMembers.MAX_WAIT_MS / config.getInt(NodeSetting.TICK_MS);
+        electionsTicks = 4 * config.timing().electionTicks();
+        patienceTicks = config.timing().leaderWaitTicks();
+        listeningTicksLeft = LaterMembers.MAX_WAIT_MS / config.timing().tickMs();
     }
 
     @Override
@@ -116,7 +118,7 @@ public final class Founding implements FoundingDesk, AutoCloseable {
         return switch (verdict) {
             case PROVEN -> "";
             case CLUSTER_EXISTS ->
-                config.isOn(NodeSetting.CLUSTER_EXISTS)
+                config.clusterExists()
                         ? "the node has no data, and waits for its cluster: " + own + ", cluster.exists=1"
                                 + "; start the members that have data. For a new cluster, remove the setting"
                         : "the node has no data, but another member has: " + own
@@ -131,7 +133,7 @@ public final class Founding implements FoundingDesk, AutoCloseable {
                         ? "the node listens for the members of an existing cluster, before it founds a new one: " + own
                         : "the node has no data, and cannot tell a new cluster from a lost disk: " + own
                                 + "; for a new cluster, run once: balsa cluster init --at "
-                                + config.self().clientAddress()
+                                + clientAddress
                                 + ". If the cluster exists, start its other members, or correct data.dir";
         };
     }

@@ -1,9 +1,8 @@
 package io.balsa.node.replica;
 
 import io.balsa.consensus.Raft;
-import io.balsa.node.NodeConfig;
-import io.balsa.node.NodeSetting;
 import io.balsa.node.replica.turn.Part;
+import io.balsa.node.settings.ReplicaConfig;
 import java.util.Arrays;
 import java.util.function.IntPredicate;
 import java.util.function.Supplier;
@@ -33,14 +32,14 @@ public final class LaterMembers implements Part {
      * @param isConnected returns whether a node is connected and has sent its first message
      */
     public LaterMembers(
-            final NodeConfig config, final Raft raft, final Supplier<int[]> nodeIds, final IntPredicate isConnected) {
+            final ReplicaConfig config, final Raft raft, final Supplier<int[]> nodeIds, final IntPredicate isConnected) {
         this.raft = raft;
         this.nodeIds = nodeIds;
         this.isConnected = isConnected;
         waitTicks =
-                Math.max(MAX_WAIT_MS / config.getInt(NodeSetting.TICK_MS), config.getInt(NodeSetting.ELECTION_TICKS));
-        firstIds = config.firstMembers();
-        if (config.isOn(NodeSetting.CLUSTER_EXISTS)) {
+                Math.max(MAX_WAIT_MS / config.timing().tickMs(), config.timing().electionTicks());
+        firstIds = config.firstMemberIds();
+        if (config.clusterExists()) {
             raft.onCommittedElsewhere(1);
         }
     }

@@ -19,10 +19,9 @@ import io.balsa.log.directory.ReplicaStorage;
 import io.balsa.log.state.CommitMark;
 import io.balsa.log.state.Origin;
 import io.balsa.log.state.ReplicaState;
-import io.balsa.node.NodeConfig;
 import io.balsa.node.events.NodeEvents;
 import io.balsa.node.replica.peers.PeerOrigins;
-import io.balsa.node.settings.PartSettings;
+import io.balsa.node.settings.ReplicaConfig;
 import io.balsa.snapshot.SnapshotFile;
 import io.balsa.snapshot.SnapshotReader;
 import io.balsa.snapshot.SnapshotStore;
@@ -38,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  * thread at a time.
  */
 public final class NodeRecovery {
-    private final NodeConfig config;
+    private final ReplicaConfig config;
     private final ReplicaStorage storage;
     private final SnapshotStore snapshots;
     private final @Nullable SnapshotFile snapshot;
@@ -50,7 +49,7 @@ public final class NodeRecovery {
     private Membership membership;
     private boolean isNew;
 
-    private NodeRecovery(final NodeConfig config, final ReplicaStorage storage, final SnapshotStore snapshots) {
+    private NodeRecovery(final ReplicaConfig config, final ReplicaStorage storage, final SnapshotStore snapshots) {
         this.config = config;
         this.storage = storage;
         this.snapshots = snapshots;
@@ -63,7 +62,7 @@ public final class NodeRecovery {
     }
 
     /** Finds the newest snapshot of a replica, and makes its log continue from there. */
-    public static NodeRecovery open(final Disk disk, final NodeConfig config, final ReplicaStorage storage) {
+    public static NodeRecovery open(final Disk disk, final ReplicaConfig config, final ReplicaStorage storage) {
         return open(
                 config,
                 storage,
@@ -71,13 +70,13 @@ public final class NodeRecovery {
                         disk,
                         storage.directory(),
                         storage.identity(),
-                        PartSettings.snapshotConfig(config),
+                        config.snapshots(),
                         storage.log().baseIndex()));
     }
 
     /** Like the other {@code open}, with snapshots that the caller has opened. */
     public static NodeRecovery open(
-            final NodeConfig config, final ReplicaStorage storage, final SnapshotStore snapshots) {
+            final ReplicaConfig config, final ReplicaStorage storage, final SnapshotStore snapshots) {
         snapshots.damages().forEach(damage -> NodeEvents.snapshotSetAside(config.nodeId(), damage));
         // Read the log's origin only for this check. Do not keep it, because the snapshot may then replace the log.
         discardIfOfOtherLog(snapshots, storage, storage.openOrigin(Origin.NONE::number));

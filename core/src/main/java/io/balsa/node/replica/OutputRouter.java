@@ -6,7 +6,6 @@ import io.balsa.consensus.Role;
 import io.balsa.consensus.Taken;
 import io.balsa.consensus.TransferResult;
 import io.balsa.network.Transport;
-import io.balsa.node.CommandStage;
 import io.balsa.node.replica.peers.PeerPublisher;
 import io.balsa.node.replica.peers.SpareFollowers;
 import io.balsa.node.replica.requests.WaitingReads;
@@ -14,6 +13,7 @@ import io.balsa.node.replica.turn.Agenda;
 import io.balsa.node.replica.turn.Topic;
 import io.balsa.node.snapshot.SnapshotWork;
 import io.balsa.node.status.StageRecorder;
+import io.balsa.node.status.StageRecorder.Stage;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -150,7 +150,7 @@ final class OutputRouter extends PeerPublisher implements Rest.Output, History.O
 
     @Override
     protected void onEntriesSent(final long lastIndex) {
-        stageTimes.reach(CommandStage.SENT, lastIndex);
+        stageTimes.reach(Stage.SENT, lastIndex);
     }
 
     @Override
@@ -165,7 +165,7 @@ final class OutputRouter extends PeerPublisher implements Rest.Output, History.O
             return state.commitIndex();
         }
         state.onCommit(commitIndex);
-        stageTimes.reach(CommandStage.COMMITTED, commitIndex);
+        stageTimes.reach(Stage.COMMITTED, commitIndex);
         return commitIndex;
     }
 

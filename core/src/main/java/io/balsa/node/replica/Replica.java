@@ -5,7 +5,6 @@ import io.balsa.client.ConnectedSessions;
 import io.balsa.consensus.Raft;
 import io.balsa.gateway.ring.IngressHandler;
 import io.balsa.log.ReplicaLog;
-import io.balsa.node.CommandStage;
 import io.balsa.node.events.NodeEvents;
 import io.balsa.node.replica.leadership.GracefulStop;
 import io.balsa.node.replica.leadership.LeadershipNotice;
@@ -23,6 +22,7 @@ import io.balsa.node.snapshot.SnapshotWork;
 import io.balsa.node.status.NodeCounters;
 import io.balsa.node.status.PublishedStatus;
 import io.balsa.node.status.StageRecorder;
+import io.balsa.node.status.StageRecorder.Stage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
@@ -106,7 +106,7 @@ public final class Replica {
     public void onPersisted(final long sequence) {
         core.catchUp();
         raft.onPersisted(sequence);
-        stageTimes.reach(CommandStage.DURABLE, raft.status().persistedIndex());
+        stageTimes.reach(Stage.DURABLE, raft.status().persistedIndex());
         schedule.onInput();
     }
 
@@ -220,7 +220,7 @@ public final class Replica {
 
     /** Records that the host has sent the answers to all applied commands. */
     public void onAnswersSent() {
-        stageTimes.reach(CommandStage.ANSWERED, state.appliedIndex());
+        stageTimes.reach(Stage.ANSWERED, state.appliedIndex());
     }
 
     // ---- Between turns

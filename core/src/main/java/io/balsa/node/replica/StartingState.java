@@ -6,8 +6,7 @@ import io.balsa.apply.ApplyAgent;
 import io.balsa.apply.ReadQueue;
 import io.balsa.apply.SessionTable;
 import io.balsa.apply.WitnessMachine;
-import io.balsa.node.NodeConfig;
-import io.balsa.node.NodeSetting;
+import io.balsa.node.settings.ReplicaConfig;
 import io.balsa.statemachine.StateMachine;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
@@ -27,13 +26,13 @@ public final class StartingState {
     final ApplyAgent apply;
 
     public StartingState(
-            final NodeConfig config, final NodeRecovery recovery, final StateMachine service, final HostServices host) {
+            final ReplicaConfig config, final NodeRecovery recovery, final StateMachine service, final HostServices host) {
         this.recovery = recovery;
         this.host = host;
-        machine = config.isOn(NodeSetting.WITNESS) ? new WitnessMachine() : service;
+        machine = config.isWitness() ? new WitnessMachine() : service;
         reads = host.applyMemory()
                 .newReadQueue(
-                        config.getInt(NodeSetting.READ_QUEUE_BYTES), config.getInt(NodeSetting.MAX_COMMAND_BYTES));
+                        config.readQueueBytes(), config.maxCommandBytes());
         apply = new ApplyAgent(
                 recovery.log().newCursor(),
                 machine,

@@ -4,13 +4,13 @@ import io.balsa.apply.ApplyAgent;
 import io.balsa.apply.ApplyPool;
 import io.balsa.apply.ApplyTurns;
 import io.balsa.apply.OwnedState;
-import io.balsa.node.CommandStage;
 import io.balsa.node.replica.turn.Agenda;
 import io.balsa.node.replica.turn.Part;
 import io.balsa.node.replica.turn.Schedule;
 import io.balsa.node.replica.turn.Topic;
 import io.balsa.node.snapshot.SnapshotWork;
 import io.balsa.node.status.StageRecorder;
+import io.balsa.node.status.StageRecorder.Stage;
 import io.balsa.statemachine.StateGuard;
 import org.jspecify.annotations.Nullable;
 
@@ -100,7 +100,7 @@ final class StateWork implements Part {
         final OwnedState state = apply.tryState();
         if (state != null) {
             appliedIndex = apply.appliedIndex();
-            stageTimes.reach(CommandStage.APPLIED, appliedIndex);
+            stageTimes.reach(Stage.APPLIED, appliedIndex);
             markOthers(state);
             tidy(state.rights().machine());
         }

@@ -44,7 +44,6 @@ final class StatusWriter {
     }
 
     void open() {
-        status.useAddresses(addresses::members);
         publish(true, apply.appliedIndex(), false);
     }
 

@@ -2,13 +2,11 @@ package io.balsa.node.replica;
 
 import io.balsa.client.Impairment;
 import io.balsa.consensus.Raft;
-import io.balsa.node.NodeConfig;
-import io.balsa.node.NodeSetting;
 import io.balsa.node.replica.leadership.GracefulStop;
 import io.balsa.node.replica.peers.PeerReports;
 import io.balsa.node.replica.requests.ClientRequests;
 import io.balsa.node.replica.turn.Part;
-import io.balsa.node.settings.PartSettings;
+import io.balsa.node.settings.ReplicaConfig;
 import io.balsa.node.status.PublishedStatus;
 import io.balsa.statemachine.StateGuard;
 import io.balsa.statemachine.StateMemory;
@@ -37,7 +35,7 @@ final class WriteObstacles implements PublishedStatus.Obstacles {
     private long uncommittedTicks;
 
     WriteObstacles(
-            final NodeConfig config,
+            final ReplicaConfig config,
             final Raft raft,
             final PublishedStatus status,
             final GracefulStop gracefulStop,
@@ -53,8 +51,8 @@ final class WriteObstacles implements PublishedStatus.Obstacles {
         this.guard = guard;
         this.whyNoClients = whyNoClients;
         nodeId = config.nodeId();
-        patienceTicks = PartSettings.leaderWaitTicks(config);
-        commandBytes = config.getInt(NodeSetting.MAX_COMMAND_BYTES);
+        patienceTicks = config.timing().leaderWaitTicks();
+        commandBytes = config.maxCommandBytes();
     }
 
     void tick() {

@@ -20,7 +20,7 @@ import io.balsa.disk.StorageIdentity;
 import io.balsa.gateway.ring.EgressRing;
 import io.balsa.log.EntryConsumer;
 import io.balsa.log.LogCursor;
-import io.balsa.node.NodeSetting;
+import io.balsa.node.settings.ReplicaConfig;
 import io.balsa.node.snapshot.SnapshotAgent;
 import io.balsa.node.snapshot.SnapshotResult;
 import io.balsa.snapshot.SnapshotConfig;
@@ -68,10 +68,10 @@ public final class LogReplay implements EntryConsumer, AutoCloseable {
                 // Ignore membership changes: the members of the old cluster are not part of a backup.
                 (index, buffer, offset, length) -> {},
                 new ReadQueue(ReadQueue.minCapacity(0), 0),
-                new EgressRing((int) NodeSetting.EGRESS_RING_BYTES.defaultValue()),
+                new EgressRing(ReplicaConfig.DEFAULT_EGRESS_RING_BYTES),
                 0,
                 1,
-                (int) NodeSetting.MAX_RESPONSE_BYTES.defaultValue());
+                ReplicaConfig.DEFAULT_RESPONSE_BYTES);
         if (stateMachine instanceof DiskStateMachine onDisk) {
             workFolder = folder;
             try {

@@ -1,4 +1,4 @@
-/** What the parts of a node derive from its {@link io.balsa.node.NodeConfig}. Not part of the API. */
+/** The settings that the parts of a node get in place of the whole {@link io.balsa.node.NodeConfig}. Not part of the API. */
 @NullMarked
 package io.balsa.node.settings;
 

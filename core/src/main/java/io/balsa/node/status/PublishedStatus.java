@@ -9,15 +9,11 @@ import io.balsa.log.LogUsage;
 import io.balsa.log.ReplicaLog;
 import io.balsa.log.directory.LogOrigin;
 import io.balsa.log.segment.LogSyncAgent;
-import io.balsa.node.Member;
-import io.balsa.node.NodeConfig;
-import io.balsa.node.NodeSetting;
-import io.balsa.node.settings.PartSettings;
+import io.balsa.node.settings.Timing;
 import io.balsa.node.snapshot.SnapshotWork;
 import io.balsa.statemachine.StateMemory;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
-import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -72,7 +68,6 @@ public final class PublishedStatus {
 
     private final long[] figures = new long[Figure.values().length];
     private volatile Membership membership = Membership.NONE;
-    private volatile Supplier<List<Member>> addresses = List::of;
     private volatile Supplier<@Nullable Impairment> shared = () -> null;
     private volatile Obstacles obstacles = Obstacles.NONE;
     private final NanoClock clock;
@@ -85,10 +80,10 @@ public final class PublishedStatus {
     private volatile @Nullable LogSyncAgent sync;
 
     /** @param clock clock of the duty cycle */
-    public PublishedStatus(final NodeConfig config, final NanoClock clock) {
+    public PublishedStatus(final Timing timing, final NanoClock clock) {
         this.clock = clock;
-        final int electionTicks = config.getInt(NodeSetting.ELECTION_TICKS);
-        stateAge = new StateAge(clock.nanoTime(), PartSettings.electionTimeoutNs(config), 2 * electionTicks + 1);
+        final int electionTicks = timing.electionTicks();
+        stateAge = new StateAge(clock.nanoTime(), timing.electionTimeoutNs(), 2 * electionTicks + 1);
     }
 
     public long get(final Figure figure) {
@@ -184,13 +179,6 @@ public final class PublishedStatus {
         return membership;
     }
 
-    public List<Member> members() {
-        final Membership current = membership();
-        return addresses.get().stream()
-                .filter(member -> current.contains(member.nodeId()))
-                .toList();
-    }
-
     public LogUsage logUsage() {
         return Objects.requireNonNull(log, "the node has no log, because it was not launched")
                 .usage();
@@ -204,11 +192,6 @@ public final class PublishedStatus {
     /** Returns true if the node has caught up at least once since its start, and if {@link #stateAgeNs} is within the given limit. */
     public boolean isUpToDate(final long limitNs) {
         return stateAge.isWithin(limitNs, clock.nanoTime());
-    }
-
-    /** @param known returns the addresses of all nodes that the host knows */
-    public void useAddresses(final Supplier<List<Member>> known) {
-        addresses = known;
     }
 
     public void onLogOpened(final ReplicaLog opened) {

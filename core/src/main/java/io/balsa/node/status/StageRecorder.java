@@ -1,9 +1,6 @@
 package io.balsa.node.status;
 
 import io.balsa.codec.sbe.storage.StageSampleEncoder;
-import io.balsa.node.CommandStage;
-import io.balsa.node.NodeConfig;
-import io.balsa.node.NodeSetting;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Arrays;
@@ -13,7 +10,7 @@ import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Records the times at which commands reach each {@link CommandStage} on the leader. It takes one sample for every n-th log index, and
+ * Records the times at which commands reach each {@link Stage} on the leader. It takes one sample for every n-th log index, and
  * stores the samples in an off-heap ring.
  *
  * <p>The duty cycle moves commands in batches. So one call records a stage for all commands up to an index. If the index is the same as in
@@ -38,12 +35,29 @@ import org.agrona.concurrent.UnsafeBuffer;
  * a release store, and the other thread reads it with an acquire load.
  */
 public final class StageRecorder {
+    /** The times of a sample. {@link io.balsa.node.CommandStage} describes them. */
+    public enum Stage {
+        RECEIVED(StageSampleEncoder.receivedNsEncodingOffset()),
+        APPENDED(StageSampleEncoder.appendedNsEncodingOffset()),
+        SENT(StageSampleEncoder.sentNsEncodingOffset()),
+        DURABLE(StageSampleEncoder.durableNsEncodingOffset()),
+        COMMITTED(StageSampleEncoder.committedNsEncodingOffset()),
+        APPLIED(StageSampleEncoder.appliedNsEncodingOffset()),
+        ANSWERED(StageSampleEncoder.answeredNsEncodingOffset());
+
+        private final int offset;
+
+        Stage(final int offset) {
+            this.offset = offset;
+        }
+    }
+
     /** Length of a sample in bytes. */
     public static final int SAMPLE_LENGTH = StageSampleEncoder.BLOCK_LENGTH;
 
     private static final int INDEX_OFFSET = StageSampleEncoder.indexEncodingOffset();
     private static final long NEVER = StageSampleEncoder.sentNsNullValue();
-    private static final CommandStage[] STAGES = CommandStage.values();
+    private static final Stage[] STAGES = Stage.values();
 
     private final NanoClock clock;
     private final ProgressTimes times;
@@ -63,7 +77,7 @@ public final class StageRecorder {
      * @param capacity number of samples in the ring; 0 disables the recorder
      * @param every number of log entries per sample, at least 1
      */
-    StageRecorder(final NanoClock clock, final int capacity, final int every) {
+    public StageRecorder(final NanoClock clock, final int capacity, final int every) {
         this.clock = clock;
         times = new ProgressTimes(clock);
         this.capacity = capacity;
@@ -88,12 +102,6 @@ public final class StageRecorder {
         written = ofLoop.written;
     }
 
-    /** Creates the recorder for the settings of a node. */
-    public static StageRecorder of(final NodeConfig config, final NanoClock clock) {
-        return new StageRecorder(
-                clock, config.getInt(NodeSetting.STAGE_CAPACITY), config.getInt(NodeSetting.STAGE_EVERY));
-    }
-
     /** Returns the commit times and apply times, which are measured even if this recorder is disabled. */
     public ProgressTimes times() {
         return times;
@@ -105,7 +113,7 @@ public final class StageRecorder {
     }
 
     /**
-     * Records requests that were taken from the ingress ring and appended to the log. They have reached {@link CommandStage#APPENDED}.
+     * Records requests that were taken from the ingress ring and appended to the log. They have reached {@link Stage#APPENDED}.
      *
      * @param firstIndex index of the first request
      * @param lastIndex index of the last request; below {@code firstIndex} if there are none
@@ -129,23 +137,23 @@ public final class StageRecorder {
         for (long number = numberAfter(firstIndex - 1); number < endNumber; number++) {
             final int offset = offsetOf(number);
             put(offset + INDEX_OFFSET, number * every);
-            for (final CommandStage stage : STAGES) {
-                put(offset + timeOffset(stage), NEVER);
+            for (final Stage stage : STAGES) {
+                put(offset + stage.offset, NEVER);
             }
-            put(offset + timeOffset(CommandStage.RECEIVED), receivedNs);
-            put(offset + timeOffset(CommandStage.APPENDED), appendedNs);
+            put(offset + Stage.RECEIVED.offset, receivedNs);
+            put(offset + Stage.APPENDED.offset, appendedNs);
         }
     }
 
     /**
-     * Records that all commands up to an index have reached a stage after {@link CommandStage#APPENDED}.
+     * Records that all commands up to an index have reached a stage after {@link Stage#APPENDED}.
      *
      * @param untilIndex last index, inclusive; no effect if it was already reported
      */
-    public void reach(final CommandStage stage, final long untilIndex) {
-        if (stage == CommandStage.COMMITTED) {
+    public void reach(final Stage stage, final long untilIndex) {
+        if (stage == Stage.COMMITTED) {
             times.onCommitted(untilIndex);
-        } else if (stage == CommandStage.APPLIED) {
+        } else if (stage == Stage.APPLIED) {
             times.onApplied(untilIndex);
         }
         if (!recording || untilIndex <= reachedIndex[stage.ordinal()]) {
@@ -162,7 +170,7 @@ public final class StageRecorder {
             // If the ring was full when the command was appended, the slot contains an older sample. Do not overwrite
             // that sample.
             if (ring.getLong(offset + INDEX_OFFSET, ByteOrder.LITTLE_ENDIAN) == number * every) {
-                put(offset + timeOffset(stage), nowNs);
+                put(offset + stage.offset, nowNs);
             }
         }
         reachedIndex[stage.ordinal()] = untilIndex;
@@ -211,7 +219,7 @@ public final class StageRecorder {
      */
     private void finish() {
         final long number = numberAfter(
-                Math.min(reachedIndex[CommandStage.DURABLE.ordinal()], reachedIndex[CommandStage.ANSWERED.ordinal()]));
+                Math.min(reachedIndex[Stage.DURABLE.ordinal()], reachedIndex[Stage.ANSWERED.ordinal()]));
         if (number > finished.getPlain()) {
             finished.setRelease(number);
         }
@@ -228,18 +236,5 @@ public final class StageRecorder {
 
     private void put(final int offset, final long value) {
         ring.putLong(offset, value, ByteOrder.LITTLE_ENDIAN);
-    }
-
-    /** Returns the offset of a stage's timestamp within a sample, in bytes. */
-    private static int timeOffset(final CommandStage stage) {
-        return switch (stage) {
-            case RECEIVED -> StageSampleEncoder.receivedNsEncodingOffset();
-            case APPENDED -> StageSampleEncoder.appendedNsEncodingOffset();
-            case SENT -> StageSampleEncoder.sentNsEncodingOffset();
-            case DURABLE -> StageSampleEncoder.durableNsEncodingOffset();
-            case COMMITTED -> StageSampleEncoder.committedNsEncodingOffset();
-            case APPLIED -> StageSampleEncoder.appliedNsEncodingOffset();
-            case ANSWERED -> StageSampleEncoder.answeredNsEncodingOffset();
-        };
     }
 }

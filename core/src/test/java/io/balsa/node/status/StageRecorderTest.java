@@ -8,10 +8,10 @@ import io.balsa.disk.FileDisk;
 import io.balsa.disk.StorageException;
 import io.balsa.disk.StorageIdentity;
 import io.balsa.disk.WatchedDisk;
-import io.balsa.node.CommandStage;
 import io.balsa.node.StageFile;
 import io.balsa.node.StageSample;
 import io.balsa.node.host.StageFileWriter;
+import io.balsa.node.status.StageRecorder.Stage;
 import io.balsa.testing.CapturedLog;
 import io.balsa.testing.Seeds;
 import java.io.IOException;
@@ -60,14 +60,14 @@ class StageRecorderTest {
 
         nowNs = 120;
         recorder.begin(5, 6, 110);
-        reach(recorder, CommandStage.SENT, 6, 130);
-        reach(recorder, CommandStage.COMMITTED, 5, 140);
-        reach(recorder, CommandStage.APPLIED, 5, 150);
-        reach(recorder, CommandStage.ANSWERED, 5, 160);
-        reach(recorder, CommandStage.DURABLE, 6, 170);
-        reach(recorder, CommandStage.COMMITTED, 6, 180);
-        reach(recorder, CommandStage.APPLIED, 6, 190);
-        reach(recorder, CommandStage.ANSWERED, 6, 200);
+        reach(recorder, Stage.SENT, 6, 130);
+        reach(recorder, Stage.COMMITTED, 5, 140);
+        reach(recorder, Stage.APPLIED, 5, 150);
+        reach(recorder, Stage.ANSWERED, 5, 160);
+        reach(recorder, Stage.DURABLE, 6, 170);
+        reach(recorder, Stage.COMMITTED, 6, 180);
+        reach(recorder, Stage.APPLIED, 6, 190);
+        reach(recorder, Stage.ANSWERED, 6, 200);
         writer.doWork();
 
         assertThat(read().samples())
@@ -83,11 +83,11 @@ class StageRecorderTest {
         final StageRecorder recorder = new StageRecorder(() -> nowNs, CAPACITY, 1);
         final StageFileWriter writer = writer(recorder);
         recorder.begin(1, 1, 0);
-        reachAllBut(CommandStage.DURABLE, recorder, 1);
+        reachAllBut(Stage.DURABLE, recorder, 1);
         writer.doWork();
         assertThat(read().samples()).isEmpty();
 
-        reach(recorder, CommandStage.DURABLE, 1, 50);
+        reach(recorder, Stage.DURABLE, 1, 50);
         writer.doWork();
 
         assertThat(read().samples()).singleElement().matches(sample -> sample.durableNs() == 50);
@@ -98,7 +98,7 @@ class StageRecorderTest {
         final StageRecorder recorder = new StageRecorder(() -> nowNs, CAPACITY, 1);
         final StageFileWriter writer = writer(recorder);
         recorder.begin(1, 1, 0);
-        reachAllBut(CommandStage.SENT, recorder, 1);
+        reachAllBut(Stage.SENT, recorder, 1);
         writer.doWork();
 
         assertThat(read().samples()).singleElement().matches(sample -> sample.sentNs() == StageSample.NEVER);
@@ -249,24 +249,24 @@ class StageRecorderTest {
         final StageRecorder recorder = new StageRecorder(() -> nowNs, 64, every);
         final StageFileWriter writer = writer(recorder);
         final int last = 400;
-        final CommandStage[] stages = CommandStage.values();
+        final Stage[] stages = Stage.values();
         final long[][] timesNs = new long[last + 1][stages.length];
         final long[] reached = new long[stages.length];
         nowNs = 0;
-        while (reached[CommandStage.ANSWERED.ordinal()] < last) {
+        while (reached[Stage.ANSWERED.ordinal()] < last) {
             nowNs++;
             final long receivedNs = nowNs;
             nowNs++;
-            final int first = (int) reached[CommandStage.APPENDED.ordinal()] + 1;
+            final int first = (int) reached[Stage.APPENDED.ordinal()] + 1;
             final int until = Math.min(last, first - 1 + random.nextInt(9));
             recorder.begin(first, until, receivedNs);
             for (int index = first; index <= until; index++) {
-                timesNs[index][CommandStage.RECEIVED.ordinal()] = receivedNs;
-                timesNs[index][CommandStage.APPENDED.ordinal()] = nowNs;
+                timesNs[index][Stage.RECEIVED.ordinal()] = receivedNs;
+                timesNs[index][Stage.APPENDED.ordinal()] = nowNs;
             }
-            reached[CommandStage.APPENDED.ordinal()] = Math.max(until, first - 1);
-            long bound = reached[CommandStage.APPENDED.ordinal()];
-            for (int stage = CommandStage.SENT.ordinal(); stage < stages.length; stage++) {
+            reached[Stage.APPENDED.ordinal()] = Math.max(until, first - 1);
+            long bound = reached[Stage.APPENDED.ordinal()];
+            for (int stage = Stage.SENT.ordinal(); stage < stages.length; stage++) {
                 final long before = reached[stage];
                 nowNs++;
                 reached[stage] = before + random.nextInt((int) (bound - before) + 1);
@@ -275,14 +275,14 @@ class StageRecorderTest {
                     timesNs[(int) index][stage] = nowNs;
                 }
                 // The disk of the leader does not delay commands.
-                bound = stages[stage] == CommandStage.DURABLE ? bound : reached[stage];
+                bound = stages[stage] == Stage.DURABLE ? bound : reached[stage];
             }
             if (random.nextInt(3) == 0) {
                 writer.doWork();
             }
         }
         nowNs++;
-        recorder.reach(CommandStage.DURABLE, last);
+        recorder.reach(Stage.DURABLE, last);
         writer.doWork();
 
         final List<StageSample> samples = read().samples();
@@ -290,13 +290,13 @@ class StageRecorderTest {
         for (final StageSample sample : samples) {
             final long[] expected = timesNs[(int) sample.index()];
             assertThat(sample.index() % every).isZero();
-            assertThat(sample.receivedNs()).isEqualTo(expected[CommandStage.RECEIVED.ordinal()]);
-            assertThat(sample.appendedNs()).isEqualTo(expected[CommandStage.APPENDED.ordinal()]);
-            assertThat(sample.sentNs()).isEqualTo(expected[CommandStage.SENT.ordinal()]);
-            assertThat(sample.committedNs()).isEqualTo(expected[CommandStage.COMMITTED.ordinal()]);
-            assertThat(sample.appliedNs()).isEqualTo(expected[CommandStage.APPLIED.ordinal()]);
-            assertThat(sample.answeredNs()).isEqualTo(expected[CommandStage.ANSWERED.ordinal()]);
-            final long durableNs = expected[CommandStage.DURABLE.ordinal()];
+            assertThat(sample.receivedNs()).isEqualTo(expected[Stage.RECEIVED.ordinal()]);
+            assertThat(sample.appendedNs()).isEqualTo(expected[Stage.APPENDED.ordinal()]);
+            assertThat(sample.sentNs()).isEqualTo(expected[Stage.SENT.ordinal()]);
+            assertThat(sample.committedNs()).isEqualTo(expected[Stage.COMMITTED.ordinal()]);
+            assertThat(sample.appliedNs()).isEqualTo(expected[Stage.APPLIED.ordinal()]);
+            assertThat(sample.answeredNs()).isEqualTo(expected[Stage.ANSWERED.ordinal()]);
+            final long durableNs = expected[Stage.DURABLE.ordinal()];
             assertThat(sample.durableNs()).isEqualTo(durableNs == 0 ? nowNs : durableNs);
         }
     }
@@ -309,22 +309,22 @@ class StageRecorderTest {
     }
 
     private void reach(
-            final StageRecorder recorder, final CommandStage stage, final long untilIndex, final long timeNs) {
+            final StageRecorder recorder, final Stage stage, final long untilIndex, final long timeNs) {
         nowNs = timeNs;
         recorder.reach(stage, untilIndex);
     }
 
     private static void reachAll(final StageRecorder recorder, final long untilIndex) {
-        for (final CommandStage stage : CommandStage.values()) {
-            if (stage.compareTo(CommandStage.APPENDED) > 0) {
+        for (final Stage stage : Stage.values()) {
+            if (stage.compareTo(Stage.APPENDED) > 0) {
                 recorder.reach(stage, untilIndex);
             }
         }
     }
 
-    private static void reachAllBut(final CommandStage missing, final StageRecorder recorder, final long untilIndex) {
-        for (final CommandStage stage : CommandStage.values()) {
-            if (stage.compareTo(CommandStage.APPENDED) > 0 && stage != missing) {
+    private static void reachAllBut(final Stage missing, final StageRecorder recorder, final long untilIndex) {
+        for (final Stage stage : Stage.values()) {
+            if (stage.compareTo(Stage.APPENDED) > 0 && stage != missing) {
                 recorder.reach(stage, untilIndex);
             }
         }

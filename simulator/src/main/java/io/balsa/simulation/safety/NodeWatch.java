@@ -7,7 +7,7 @@ import io.balsa.consensus.Role;
 import io.balsa.consensus.membership.Membership;
 import io.balsa.log.LogRange;
 import io.balsa.node.ReplicaView;
-import io.balsa.node.settings.PartSettings;
+import io.balsa.node.settings.ReplicaConfig;
 import io.balsa.simulation.Moment;
 import io.balsa.simulation.Moments;
 import io.balsa.simulation.RunTrace;
@@ -72,7 +72,7 @@ public final class NodeWatch {
     /** A process of the node has started. */
     @SuppressWarnings("ReferenceEquality")
     public void onStart(final ReplicaView node) {
-        isWitness = node.replica().features().ownCommandVersion() == PartSettings.WITNESS_VERSION;
+        isWitness = node.replica().features().ownCommandVersion() == ReplicaConfig.WITNESS_VERSION;
         ledTerm = 0;
         commitIndex = 0;
         membership = node.raft().membership();

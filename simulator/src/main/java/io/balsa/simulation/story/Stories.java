@@ -11,7 +11,7 @@ import io.balsa.consensus.progress.ProgressState;
 import io.balsa.disk.SimDisk;
 import io.balsa.network.PeerMessage;
 import io.balsa.node.NodeSetting;
-import io.balsa.node.settings.PartSettings;
+import io.balsa.node.settings.ReplicaConfig;
 import io.balsa.simulation.SimViolation;
 import io.balsa.simulation.fault.FileKind;
 import io.balsa.simulation.safety.ElectionSafetyChecker;
@@ -325,7 +325,7 @@ final class Stories {
             if (from == 5 && PeerMessage.templateId(message, 0) == IndexReportEncoder.TEMPLATE_ID) {
                 new IndexReportEncoder()
                         .wrap(message, PeerMessage.BLOCK_OFFSET)
-                        .commandVersion(PartSettings.WITNESS_VERSION);
+                        .commandVersion(ReplicaConfig.WITNESS_VERSION);
                 WireFrame.seal(message, 0, message.capacity() - WireFrame.HEADER_LENGTH, 0, new FrameChecksum());
             }
         });

@@ -3,9 +3,8 @@ package io.balsa.node.replica.leadership;
 import io.balsa.apply.ApplyAgent;
 import io.balsa.client.Impairment;
 import io.balsa.consensus.Raft;
-import io.balsa.node.NodeConfig;
-import io.balsa.node.NodeSetting;
 import io.balsa.node.events.NodeEvents;
+import io.balsa.node.settings.ReplicaConfig;
 import java.util.function.IntPredicate;
 
 /**
@@ -35,11 +34,11 @@ public final class ApplyLag {
 
     /** @param isSuccessor returns whether a peer is connected, and known to be fit */
     public ApplyLag(
-            final NodeConfig config, final ApplyAgent apply, final IntPredicate isSuccessor, final Fitness fitness) {
+            final ReplicaConfig config, final ApplyAgent apply, final IntPredicate isSuccessor, final Fitness fitness) {
         nodeId = config.nodeId();
-        electionTicks = config.getInt(NodeSetting.ELECTION_TICKS);
+        electionTicks = config.timing().electionTicks();
 
-        stallTicks = config.get(NodeSetting.APPLY_STALL_MS) / config.get(NodeSetting.TICK_MS);
+        stallTicks = config.timing().applyStallTicks();
         this.apply = apply;
         this.isSuccessor = isSuccessor;
         this.fitness = fitness;

@@ -5,9 +5,7 @@ import io.balsa.apply.OwnedState;
 import io.balsa.client.Impairment.Cause;
 import io.balsa.consensus.RaftStatus;
 import io.balsa.log.ReplicaLog;
-import io.balsa.node.NodeConfig;
-import io.balsa.node.NodeSetting;
-import io.balsa.node.settings.PartSettings;
+import io.balsa.node.settings.ReplicaConfig;
 import io.balsa.node.snapshot.SnapshotWork;
 import org.jspecify.annotations.Nullable;
 
@@ -48,7 +46,7 @@ public final class Fitness {
     private boolean isStateFull;
 
     public Fitness(
-            final NodeConfig config,
+            final ReplicaConfig config,
             final RaftStatus raft,
             final ApplyAgent apply,
             final ReplicaLog log,
@@ -60,10 +58,10 @@ public final class Fitness {
         this.log = log;
         this.snapshots = snapshots;
         this.tellPeers = tellPeers;
-        electionTicks = config.getInt(NodeSetting.ELECTION_TICKS);
-        commandBytes = config.getInt(NodeSetting.MAX_COMMAND_BYTES);
-        stallTicks = config.get(NodeSetting.APPLY_STALL_MS) / config.get(NodeSetting.TICK_MS);
-        tickNs = PartSettings.tickNs(config);
+        electionTicks = config.timing().electionTicks();
+        commandBytes = config.maxCommandBytes();
+        stallTicks = config.timing().applyStallTicks();
+        tickNs = config.timing().tickNs();
         sinceNs = startNs;
         toldAtNs = startNs - electionTicks * tickNs;
         checkedAtNs = startNs;

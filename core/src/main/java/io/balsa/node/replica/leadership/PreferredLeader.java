@@ -3,13 +3,12 @@ package io.balsa.node.replica.leadership;
 import io.balsa.consensus.Raft;
 import io.balsa.consensus.progress.Progress;
 import io.balsa.consensus.progress.ProgressState;
-import io.balsa.node.NodeConfig;
-import io.balsa.node.NodeSetting;
+import io.balsa.node.settings.ReplicaConfig;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
 /**
- * Transfers leadership to the voter with the highest priority that is ready for it; see {@link NodeConfig#preferredLeaders}.
+ * Transfers leadership to the voter with the highest priority that is ready for it; see {@link ReplicaConfig#preferredLeaders}.
  *
  * <p>Elections do not depend on priorities, so priorities cannot leave a cluster without a leader. This class does not use
  * {@link io.balsa.consensus.RaftConfig#priority}. With that option, a voter that cannot reach a majority could block the only candidate
@@ -52,11 +51,11 @@ public final class PreferredLeader {
      * @param stallTicks number of ticks after which a leader with a blocked disk steps down, 0 for no limit
      * @param isFit returns whether a node is connected, and not {@linkplain Fitness impaired}
      */
-    public PreferredLeader(final NodeConfig config, final int stallTicks, final IntPredicate isFit) {
-        electionTicks = config.getInt(NodeSetting.ELECTION_TICKS);
+    public PreferredLeader(final ReplicaConfig config, final int stallTicks, final IntPredicate isFit) {
+        electionTicks = config.timing().electionTicks();
         this.stallTicks = stallTicks;
         this.isFit = isFit;
-        successors = IntStream.of(config.preferredLeaders())
+        successors = IntStream.of(config.preferredLeaderIds())
                 .takeWhile(nodeId -> nodeId != config.nodeId())
                 .mapToObj(Successor::new)
                 .toArray(Successor[]::new);

@@ -7,10 +7,9 @@ import io.balsa.consensus.membership.Membership;
 import io.balsa.consensus.membership.MembershipChange;
 import io.balsa.consensus.membership.MembershipChange.Operation;
 import io.balsa.log.LogStore;
-import io.balsa.node.ChangeException;
-import io.balsa.node.NodeConfig;
 import io.balsa.node.replica.leadership.HandOver;
 import io.balsa.node.replica.turn.Schedule;
+import io.balsa.node.settings.ReplicaConfig;
 import io.balsa.node.status.PublishedStatus;
 import java.util.ArrayDeque;
 import java.util.Queue;
@@ -30,7 +29,7 @@ public final class AdminRequests {
     private static final String TRANSFER = "leadership transfer to node ";
 
     /** A request that was not started yet. */
-    private record Request(Runnable begin, Consumer<ChangeException> fail) {}
+    private record Request(Runnable begin, Consumer<ChangeFailure> fail) {}
 
     /** A transfer of leadership in progress. */
     private record Transfer(int targetId, CompletableFuture<Void> done) {}
@@ -40,7 +39,7 @@ public final class AdminRequests {
     private final HandOver handOver;
     private final Schedule schedule;
     private final PublishedStatus status;
-    private final NodeConfig config;
+    private final ReplicaConfig config;
     private final Addresses addresses;
     private final Supplier<MembershipRequests> newMemberships;
     // Most replicas never change their members, so these are built at their first use.
@@ -55,7 +54,7 @@ public final class AdminRequests {
 
     /** Creates the handler of a node. */
     public AdminRequests(
-            final NodeConfig config,
+            final ReplicaConfig config,
             final HandOver handOver,
             final PublishedStatus status,
             final LogStore log,
@@ -89,7 +88,7 @@ public final class AdminRequests {
 
     /** Requests a membership change; see {@link io.balsa.node.RaftNode#changeMembership}. */
     public CompletableFuture<Membership> changeMembership(final MembershipChange wanted) {
-        MembershipRequests.check(wanted, addresses.members());
+        MembershipRequests.check(wanted, addresses.known());
         final CompletableFuture<Membership> done = new CompletableFuture<>();
         ask(new Request(() -> memberships().begin(wanted, done), done::completeExceptionally));
         return done;
@@ -103,7 +102,7 @@ public final class AdminRequests {
      */
     public @Nullable CompletableFuture<Membership> tryChange(
             final int[] expectedVoters, final MembershipChange wanted) {
-        MembershipRequests.check(wanted, addresses.members());
+        MembershipRequests.check(wanted, addresses.known());
         if (memberships().isUnderWay()) {
             return null;
         }
@@ -133,7 +132,7 @@ public final class AdminRequests {
 
     private void beginJoin(final int wantedId, final long requestId, final CompletableFuture<String> done) {
         if (!raft.isLeader()) {
-            done.completeExceptionally(ChangeFailures.refused("join", nodeId, Refusal.NOT_LEADER, raft.leaderId()));
+            done.completeExceptionally(ChangeFailure.refused("join", nodeId, Refusal.NOT_LEADER, raft.leaderId()));
             return;
         }
         final int newId;
@@ -211,7 +210,7 @@ public final class AdminRequests {
     private void begin(final int targetId, final CompletableFuture<Void> done) {
         final int refusal = handOver.start(HandOver.Reason.OPERATOR, targetId);
         if (refusal < 0) {
-            done.completeExceptionally(ChangeFailures.refused(TRANSFER + targetId, nodeId, refusal, raft.leaderId()));
+            done.completeExceptionally(ChangeFailure.refused(TRANSFER + targetId, nodeId, refusal, raft.leaderId()));
         } else {
             transfers.add(new Transfer(targetId, done));
         }
@@ -247,7 +246,7 @@ public final class AdminRequests {
     }
 
     private void fail(final Transfer transfer, final String reason) {
-        transfer.done().completeExceptionally(ChangeFailures.unknown(TRANSFER + transfer.targetId(), nodeId, reason));
+        transfer.done().completeExceptionally(ChangeFailure.unknown(TRANSFER + transfer.targetId(), nodeId, reason));
     }
 
     /** Handles a change of the role or term. */
@@ -271,7 +270,7 @@ public final class AdminRequests {
 
     private void refuseRequests() {
         for (Request request = requests.poll(); request != null; request = requests.poll()) {
-            request.fail().accept(ChangeFailures.stopped(nodeId));
+            request.fail().accept(ChangeFailure.stopped(nodeId));
         }
     }
 

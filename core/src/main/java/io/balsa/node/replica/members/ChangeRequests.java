@@ -8,7 +8,6 @@ import io.balsa.consensus.Refusal;
 import io.balsa.consensus.membership.MembershipChange;
 import io.balsa.consensus.membership.MembershipChange.Operation;
 import io.balsa.gateway.ring.EgressRing;
-import io.balsa.node.ChangeException;
 import io.balsa.node.replica.leadership.HandOver;
 import io.balsa.node.replica.turn.Part;
 import java.util.ArrayList;
@@ -188,7 +187,7 @@ public final class ChangeRequests implements Part {
         if (targetId == nodeId && raft.isLeader() && handOver.hasSuccessor() && adminRequests.leavesQuorum(removal)) {
             handOver.tryLeave();
             return CompletableFuture.failedFuture(
-                    ChangeFailures.refused("removal of the leader", nodeId, Refusal.TRANSFERRING, nodeId));
+                    ChangeFailure.refused("removal of the leader", nodeId, Refusal.TRANSFERRING, nodeId));
         }
         return adminRequests.changeMembership(removal);
     }
@@ -206,10 +205,10 @@ public final class ChangeRequests implements Part {
     }
 
     private static ResponseStatus statusOf(final Throwable failure) {
-        if (!(failure instanceof ChangeException change)) {
+        if (!(failure instanceof ChangeFailure change)) {
             return ResponseStatus.CHANGE_REFUSED;
         }
-        if (change.isOutcomeUnknown()) {
+        if (change.refusal() == 0) {
             return ResponseStatus.OUTCOME_UNKNOWN;
         }
         return switch (change.refusal()) {

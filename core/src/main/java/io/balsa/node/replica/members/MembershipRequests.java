@@ -14,11 +14,9 @@ import io.balsa.consensus.progress.ProgressState;
 import io.balsa.consensus.quorum.JointQuorum;
 import io.balsa.consensus.quorum.VoteResult;
 import io.balsa.log.LogStore;
-import io.balsa.node.ChangeException;
-import io.balsa.node.Member;
-import io.balsa.node.NodeConfig;
-import io.balsa.node.NodeSetting;
 import io.balsa.node.replica.leadership.HandOver;
+import io.balsa.node.replica.members.Addresses.Known;
+import io.balsa.node.settings.ReplicaConfig;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -71,7 +69,7 @@ public final class MembershipRequests {
 
     /** Creates the handler. */
     public MembershipRequests(
-            final NodeConfig config,
+            final ReplicaConfig config,
             final HandOver handOver,
             final LogStore log,
             final PeerFacts peers,
@@ -84,9 +82,9 @@ public final class MembershipRequests {
         this.peers = peers;
         isConnected = peers.isConnected();
         zoneRule = new ZoneRule(nodeId, raft, isConnected);
-        electionTicks = config.getInt(NodeSetting.ELECTION_TICKS);
-        storeTicks = config.getInt(NodeSetting.SYNC_STALL_MS) / config.getInt(NodeSetting.TICK_MS) + 3 * electionTicks;
-        applyTicks = config.getInt(NodeSetting.APPLY_STALL_MS) / config.getInt(NodeSetting.TICK_MS);
+        electionTicks = config.timing().electionTicks();
+        storeTicks = config.timing().syncStallMs() / config.timing().tickMs() + 3 * electionTicks;
+        applyTicks = config.timing().applyStallTicks();
     }
 
     /**
@@ -95,7 +93,7 @@ public final class MembershipRequests {
      * @param addresses the nodes whose addresses are known
      * @throws IllegalArgumentException if the change is never possible
      */
-    public static void check(final MembershipChange wanted, final List<Member> addresses) {
+    public static void check(final MembershipChange wanted, final List<Known> addresses) {
         if (wanted.operationCount() > MembershipCodec.MAX_OPERATIONS) {
             throw new IllegalArgumentException("too many operations in a membership change: count="
                     + wanted.operationCount() + ", max=" + MembershipCodec.MAX_OPERATIONS);
@@ -107,7 +105,7 @@ public final class MembershipRequests {
                     && joiningId != 0
                     && addresses.stream().noneMatch(member -> member.nodeId() == joiningId)) {
                 throw new IllegalArgumentException("the address of the node that joins is unknown: nodeId=" + joiningId
-                        + ", members=" + addresses
+                        + ", members=" + addresses.stream().map(Known::text).toList()
                         + "; start it with the setting 'advertise', or add it to the setting 'members' of all nodes");
             }
         }
@@ -130,7 +128,7 @@ public final class MembershipRequests {
         final CompletableFuture<Membership> done = wanted.liftsZoneRule() ? zoneRule.resumeBefore(asked) : asked;
         final int tooOldId = raft.isLeader() ? tooOldId(wanted) : 0;
         if (tooOldId != 0) {
-            done.completeExceptionally(ChangeFailures.tooOld(CHANGE, nodeId, tooOldId));
+            done.completeExceptionally(ChangeFailure.tooOld(CHANGE, nodeId, tooOldId));
             return;
         }
         final VoterAdmission admission = new VoterAdmission(wanted, done, newVoters(wanted), raft, peers);
@@ -230,7 +228,7 @@ public final class MembershipRequests {
         // request.
         final int tooOldId = admission.newVoter(peers.isTooOld());
         if (tooOldId != 0) {
-            admission.done().completeExceptionally(ChangeFailures.tooOld(CHANGE, nodeId, tooOldId));
+            admission.done().completeExceptionally(ChangeFailure.tooOld(CHANGE, nodeId, tooOldId));
             return true;
         }
         if (admission.isOutdated()) {
@@ -241,10 +239,10 @@ public final class MembershipRequests {
             return true;
         }
         if (admission.isOverruled()) {
-            admission.done().completeExceptionally(ChangeFailures.overruled(CHANGE, nodeId));
+            admission.done().completeExceptionally(ChangeFailure.overruled(CHANGE, nodeId));
             return true;
         }
-        final ChangeException objection = raft.isLeader() ? witnessRule.objection(admission.wanted()) : null;
+        final ChangeFailure objection = raft.isLeader() ? witnessRule.objection(admission.wanted()) : null;
         if (objection != null) {
             admission.done().completeExceptionally(objection);
             return true;
@@ -295,7 +293,7 @@ public final class MembershipRequests {
                     .done()
                     .completeExceptionally(
                             isAbsent
-                                    ? ChangeFailures.absent(CHANGE, nodeId, admission.absentId())
+                                    ? ChangeFailure.absent(CHANGE, nodeId, admission.absentId())
                                     : refused(Refusal.NOT_CAUGHT_UP, admission));
         }
         return isGivenUp;
@@ -314,9 +312,9 @@ public final class MembershipRequests {
         }
     }
 
-    private ChangeException refused(final int refusal, final VoterAdmission admission) {
+    private ChangeFailure refused(final int refusal, final VoterAdmission admission) {
         if (refusal == Refusal.ZONES) {
-            return ChangeFailures.zones(CHANGE, nodeId, raft.membership().needsTwoZones(), zoneRule.describe());
+            return ChangeFailure.zones(CHANGE, nodeId, raft.membership().needsTwoZones(), zoneRule.describe());
         }
         final int neededId = switch (refusal) {
             case Refusal.NOT_CONNECTED -> neededId(admission.wanted(), isConnected);
@@ -324,8 +322,8 @@ public final class MembershipRequests {
             default -> 0;
         };
         return neededId == 0
-                ? ChangeFailures.refused(CHANGE, nodeId, refusal, raft.leaderId())
-                : ChangeFailures.needed(CHANGE, nodeId, refusal, neededId);
+                ? ChangeFailure.refused(CHANGE, nodeId, refusal, raft.leaderId())
+                : ChangeFailure.needed(CHANGE, nodeId, refusal, neededId);
     }
 
     /**
@@ -460,12 +458,12 @@ public final class MembershipRequests {
     void close() {
         complete();
         changes.removeIf(change -> forsake(change.done(), "the node stops"));
-        admissions.forEach(waiting -> waiting.done().completeExceptionally(ChangeFailures.stopped(nodeId)));
+        admissions.forEach(waiting -> waiting.done().completeExceptionally(ChangeFailure.stopped(nodeId)));
         admissions.clear();
     }
 
     private boolean forsake(final CompletableFuture<Membership> done, final String why) {
-        done.completeExceptionally(ChangeFailures.unknown(CHANGE, nodeId, why));
+        done.completeExceptionally(ChangeFailure.unknown(CHANGE, nodeId, why));
         return true;
     }
 

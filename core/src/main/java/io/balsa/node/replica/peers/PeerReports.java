@@ -4,12 +4,9 @@ import io.balsa.apply.WrongRoleException;
 import io.balsa.consensus.Origins;
 import io.balsa.consensus.Raft;
 import io.balsa.consensus.membership.Membership;
-import io.balsa.log.SyncPolicy;
-import io.balsa.node.NodeConfig;
-import io.balsa.node.NodeSetting;
 import io.balsa.node.replica.turn.Part;
 import io.balsa.node.replica.turn.Schedule;
-import io.balsa.node.settings.PartSettings;
+import io.balsa.node.settings.ReplicaConfig;
 import io.balsa.statemachine.StateGuard;
 import java.util.ArrayList;
 import java.util.List;
@@ -104,7 +101,7 @@ public final class PeerReports implements IndexReportHandler, Part {
 
     /** @param commandVersion newest version that this node can apply */
     public PeerReports(
-            final NodeConfig config,
+            final ReplicaConfig config,
             final Raft raft,
             final PeerIndexes indexes,
             final Zones zones,
@@ -119,9 +116,9 @@ public final class PeerReports implements IndexReportHandler, Part {
         this.indexes = indexes;
         this.zones = zones;
         ownCommandVersion = commandVersion;
-        ticksBetween = config.getInt(NodeSetting.ELECTION_TICKS);
+        ticksBetween = config.timing().electionTicks();
         dueTick = schedule.elapsedTicks() + ticksBetween;
-        promises = config.syncPolicy() != SyncPolicy.NEVER;
+        promises = config.syncsLog();
         owesFirstIndex = promises && raft.history().committedIndex() == raft.commitIndex();
         for (final PeerIndexes.HeldIndex held : indexes.all()) {
             known.add(new Peer(held, false));
@@ -290,7 +287,7 @@ public final class PeerReports implements IndexReportHandler, Part {
 
     /** Returns whether a peer has reported on the current connection that it is a witness. */
     boolean isWitness(final int peerId) {
-        return commandVersionOf(peerId) == PartSettings.WITNESS_VERSION;
+        return commandVersionOf(peerId) == ReplicaConfig.WITNESS_VERSION;
     }
 
     /**
@@ -306,7 +303,7 @@ public final class PeerReports implements IndexReportHandler, Part {
     /** The notice usually precedes the first term, so the directory can still become that of a witness. */
     @Override
     public void onWitnessNotice(final int from) {
-        if (ownCommandVersion != PartSettings.WITNESS_VERSION && raft.lastIndex() == 0) {
+        if (ownCommandVersion != ReplicaConfig.WITNESS_VERSION && raft.lastIndex() == 0) {
             throw new WrongRoleException("this node id belongs to a witness, which must store no data: nodeId=" + nodeId
                     + ", reportedBy=" + from + "; start it with witness=1 and an empty data directory,"
                     + " or give a full node an unused id");

@@ -8,11 +8,10 @@ import io.balsa.codec.sbe.entry.MessageHeaderEncoder;
 import io.balsa.codec.sbe.entry.VersionEntryEncoder;
 import io.balsa.consensus.Raft;
 import io.balsa.log.LogStore;
-import io.balsa.node.NodeConfig;
 import io.balsa.node.events.NodeEvents;
 import io.balsa.node.replica.peers.Features;
 import io.balsa.node.replica.turn.Part;
-import io.balsa.node.settings.PartSettings;
+import io.balsa.node.settings.ReplicaConfig;
 import io.balsa.node.status.PublishedStatus;
 import io.balsa.statemachine.StateMachine;
 import org.agrona.concurrent.NanoClock;
@@ -50,7 +49,7 @@ public final class CommandVersions implements Part {
     private boolean hasWarned;
 
     public CommandVersions(
-            final NodeConfig config,
+            final ReplicaConfig config,
             final StateMachine stateMachine,
             final NanoClock clock,
             final Raft raft,
@@ -58,9 +57,9 @@ public final class CommandVersions implements Part {
             final Features features,
             final ApplyAgent apply,
             final PublishedStatus status) {
-        ownVersion = PartSettings.newestCommandVersion(config, stateMachine);
+        ownVersion = config.newestCommandVersion(stateMachine);
         knownVersion = stateMachine.commandVersion();
-        awaitsAllUntilNs = clock.nanoTime() + PartSettings.electionTimeoutNs(config);
+        awaitsAllUntilNs = clock.nanoTime() + config.timing().electionTimeoutNs();
         this.clock = clock;
         this.status = status;
         this.raft = raft;

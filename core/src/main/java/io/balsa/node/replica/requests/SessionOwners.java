@@ -6,8 +6,7 @@ import io.balsa.apply.SessionUsers;
 import io.balsa.client.ConnectedSessions;
 import io.balsa.gateway.port.SessionGuard;
 import io.balsa.log.LogStore;
-import io.balsa.node.NodeConfig;
-import io.balsa.node.settings.PartSettings;
+import io.balsa.node.settings.ReplicaConfig;
 import io.balsa.tls.TlsMode;
 import org.agrona.concurrent.NanoClock;
 import org.jspecify.annotations.Nullable;
@@ -31,15 +30,15 @@ public final class SessionOwners implements SessionGuard {
     private long unknownSinceNs;
 
     public SessionOwners(
-            final NodeConfig config,
+            final ReplicaConfig config,
             final NanoClock clock,
             final ApplyAgent apply,
             final LogStore log,
             final ConnectedSessions connected) {
         this.connected = connected;
-        tls = config.tls().mode();
+        tls = config.tls();
         this.clock = clock;
-        stepDownNs = 3 * PartSettings.electionTimeoutNs(config);
+        stepDownNs = 3 * config.timing().electionTimeoutNs();
         this.apply = apply;
         this.log = log;
     }

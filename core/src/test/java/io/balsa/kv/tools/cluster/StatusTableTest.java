@@ -10,7 +10,7 @@ import io.balsa.client.StatusReport;
 import io.balsa.codec.sbe.client.NodeRole;
 import io.balsa.codec.sbe.client.SyncMode;
 import io.balsa.monitoring.TimeDistribution;
-import io.balsa.node.settings.PartSettings;
+import io.balsa.node.settings.ReplicaConfig;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -62,7 +62,7 @@ class StatusTableTest {
         isWitness = true;
         zone = 2;
         commandVersion = 0;
-        newestCommandVersion = PartSettings.WITNESS_VERSION;
+        newestCommandVersion = ReplicaConfig.WITNESS_VERSION;
         table.add(2, "b", 42, report(2, NodeRole.FOLLOWER, 3, 1, 9, 9, 9, 0));
 
         assertThat(table.lines(80)).hasSize(3).last().asString().contains("witness");

@@ -15,6 +15,7 @@ import io.balsa.network.Transport;
 import io.balsa.node.Member;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeSetting;
+import io.balsa.node.host.PartSettings;
 import io.balsa.snapshot.SnapshotId;
 import io.balsa.testing.Seeds;
 import io.balsa.testing.Slow;
@@ -298,7 +299,7 @@ class PeerRouterTest {
                     .members(new Member(id, "127.0.0.1", 1, 2))
                     .dataDirectory(Path.of("unused"))
                     .build();
-            router = new PeerRouter(config, id, AnnouncementHandler.NONE, new NetworkCounters(), (error, groupId) -> {
+            router = new PeerRouter(PartSettings.timing(config), id, AnnouncementHandler.NONE, new NetworkCounters(), (error, groupId) -> {
                 failures.add(error);
                 groups.get(groupId).links.leave();
             });

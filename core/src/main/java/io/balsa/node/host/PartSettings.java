@@ -1,4 +1,4 @@
-package io.balsa.node.settings;
+package io.balsa.node.host;
 
 import io.balsa.access.Administrators;
 import io.balsa.apply.ApplyLimits;
@@ -8,32 +8,77 @@ import io.balsa.apply.SessionTable;
 import io.balsa.client.request.WaitTimes;
 import io.balsa.codec.EntryFrame;
 import io.balsa.consensus.RaftConfig;
-import io.balsa.network.PeerMessage;
+import io.balsa.log.SyncPolicy;
 import io.balsa.network.ProtocolVersions;
 import io.balsa.node.Environment;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeSetting;
 import io.balsa.node.ThreadingMode;
+import io.balsa.node.settings.PlacementConfig;
+import io.balsa.node.settings.ReplicaConfig;
+import io.balsa.node.settings.Timing;
 import io.balsa.snapshot.SnapshotConfig;
 import io.balsa.statemachine.DiskStateMachine;
-import io.balsa.statemachine.StateMachine;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 
 /** Derives the settings of each part of a node from the node's settings. */
 public final class PartSettings {
     /** Maximum initial memory for stored replies in bytes. The table grows if it needs more. */
     private static final long MOST_INITIAL_REPLY_BYTES = 1 << 20;
 
-    /** Maximum time that a healthy cluster needs to elect a leader that can commit, in milliseconds. */
-    private static final int LEADER_WAIT_MS = 5_000;
-
-    /** Time allowed for electing a leader, in election timeouts. Used instead of {@code LEADER_WAIT_MS} if it is the longer time. */
-    private static final int MANY_ELECTIONS = 10;
-
-    /** The command version that a witness reports. A witness applies no commands, so this is higher than all real versions. */
-    public static final int WITNESS_VERSION = 65_535;
-
     private PartSettings() {}
+
+    public static Timing timing(final NodeConfig config) {
+        return new Timing(
+                config.getInt(NodeSetting.TICK_MS),
+                config.getInt(NodeSetting.ELECTION_TICKS),
+                config.getInt(NodeSetting.HEARTBEAT_TICKS),
+                config.getInt(NodeSetting.SYNC_STALL_MS),
+                config.getInt(NodeSetting.APPLY_STALL_MS));
+    }
+
+    public static ReplicaConfig replicaConfig(final NodeConfig config) {
+        final boolean isInvoked = config.threadingMode() == ThreadingMode.INVOKER;
+        return new ReplicaConfig(
+                config.clusterId(),
+                config.nodeId(),
+                IntStream.of(config.firstMembers()).boxed().toList(),
+                config.isOn(NodeSetting.CLUSTER_EXISTS),
+                config.getInt(NodeSetting.ZONE),
+                IntStream.of(config.preferredLeaders()).boxed().toList(),
+                config.isOn(NodeSetting.WITNESS),
+                timing(config),
+                config.syncPolicy() != SyncPolicy.NEVER,
+                config.tls().mode(),
+                isInvoked,
+                machine -> switch (config.getInt(NodeSetting.APPLY_THREAD)) {
+                    case 0 -> false;
+                    case 1 -> true;
+                    default -> machine instanceof DiskStateMachine && !isInvoked;
+                },
+                versions(config),
+                config.getInt(NodeSetting.MAX_COMMAND_VERSION),
+                config.getInt(NodeSetting.MAX_COMMAND_BYTES),
+                // A follower whose log cannot grow may never have room for a longer message.
+                Math.min(config.getInt(NodeSetting.APPEND_MAX_BYTES), leastRoomBytes(config)),
+                config.getInt(NodeSetting.READ_QUEUE_BYTES),
+                // Other parts expect a healthy follower to be at most a tick behind.
+                TimeUnit.MILLISECONDS.toNanos(
+                        Math.min(config.get(NodeSetting.APPEND_SPARE_MS), config.get(NodeSetting.TICK_MS))),
+                config.get(NodeSetting.STATE_COMPARE_ENTRIES),
+                TimeUnit.MILLISECONDS.toNanos(config.get(NodeSetting.STATE_COMPARE_PAUSE_MS)),
+                snapshotConfig(config));
+    }
+
+    public static PlacementConfig placementConfig(final NodeConfig config) {
+        return new PlacementConfig(
+                config.nodeId(),
+                config.dataDirectory(),
+                config.get(NodeSetting.ELECTION_TICKS) * config.get(NodeSetting.TICK_MS),
+                config.get(NodeSetting.PLACEMENT_REPLACE_MS),
+                config.getInt(NodeSetting.PLACEMENT_MOVES));
+    }
 
     /** Returns who may administer through the client port. */
     public static Administrators administrators(final NodeConfig config) {
@@ -55,51 +100,11 @@ public final class PartSettings {
     }
 
     /**
-     * Returns the newest command version that the node supports.
-     */
-    public static int newestCommandVersion(final NodeConfig config, final StateMachine stateMachine) {
-        if (config.isOn(NodeSetting.WITNESS)) {
-            return WITNESS_VERSION;
-        }
-        return Math.min(stateMachine.commandVersion(), config.getInt(NodeSetting.MAX_COMMAND_VERSION));
-    }
-
-    /**
-     * Returns how long a leader can be sure that there is no other leader, in nanoseconds. This time starts at the leader's last contact
-     * with a majority.
-     */
-    public static long leaseNs(final NodeConfig config) {
-        return RaftConfig.safeLeaseNs(config.get(NodeSetting.ELECTION_TICKS), tickNs(config));
-    }
-
-    /**
      * Returns the most ticks between two turns of an awake replica on a busy host. A lease must outlast the wait for a heartbeat, the
      * answers, and the wait for the next turn.
      */
     public static int longestGapTicks(final int electionTicks) {
         return Math.max(1, electionTicks / 3);
-    }
-
-    /** Returns the length of a tick in nanoseconds. */
-    public static long tickNs(final NodeConfig config) {
-        return TimeUnit.MILLISECONDS.toNanos(config.get(NodeSetting.TICK_MS));
-    }
-
-    /** Returns the longest time that a healthy cluster needs to elect a leader that can commit, in ticks. */
-    public static int leaderWaitTicks(final NodeConfig config) {
-        return Math.max(
-                LEADER_WAIT_MS / config.getInt(NodeSetting.TICK_MS),
-                MANY_ELECTIONS * config.getInt(NodeSetting.ELECTION_TICKS));
-    }
-
-    /** Returns after how many ticks a leader with a blocked disk steps down, 0 for never. */
-    public static int syncStallTicks(final NodeConfig config) {
-        return -Math.floorDiv(-config.getInt(NodeSetting.SYNC_STALL_MS), config.getInt(NodeSetting.TICK_MS));
-    }
-
-    /** Returns the minimum election timeout. The maximum is twice as long. */
-    public static long electionTimeoutNs(final NodeConfig config) {
-        return TimeUnit.MILLISECONDS.toNanos(config.get(NodeSetting.ELECTION_TICKS) * config.get(NodeSetting.TICK_MS));
     }
 
     /**
@@ -113,32 +118,10 @@ public final class PartSettings {
                 EntryFrame.alignedLength(config.getInt(NodeSetting.MAX_COMMAND_BYTES) + headersBytes));
     }
 
-    /** Returns the limit for append messages. A follower whose log cannot grow may never have room for a longer message. */
-    public static int maxAppendBytes(final NodeConfig config) {
-        return Math.min(config.getInt(NodeSetting.APPEND_MAX_BYTES), leastRoomBytes(config));
-    }
-
-    /** Returns how long entries may wait for a spare follower. Other parts expect a healthy follower to be at most a tick behind. */
-    public static long spareHoldNs(final NodeConfig config) {
-        return TimeUnit.MILLISECONDS.toNanos(
-                Math.min(config.get(NodeSetting.APPEND_SPARE_MS), config.get(NodeSetting.TICK_MS)));
-    }
-
     /** Returns whether syncs, segments and snapshots have their own threads. */
     public static boolean hasDiskThreads(final NodeConfig config) {
         return config.threadingMode() == ThreadingMode.SHARED
                 || config.threadingMode() == ThreadingMode.SHARED_ADAPTIVE_SYNC;
-    }
-
-    /** Returns whether the state machine runs beside the duty cycle. */
-    public static boolean hasApplyThread(final NodeConfig config, final StateMachine stateMachine) {
-        return !config.isOn(NodeSetting.WITNESS)
-                && switch (config.getInt(NodeSetting.APPLY_THREAD)) {
-                    case 0 -> false;
-                    case 1 -> true;
-                    default ->
-                        stateMachine instanceof DiskStateMachine && config.threadingMode() != ThreadingMode.INVOKER;
-                };
     }
 
     /** Returns the settings of snapshot files. */
@@ -164,16 +147,8 @@ public final class PartSettings {
 
     /** Returns the length in bytes of the longest message that the node sends to a peer. */
     public static int maxMessageLength(final NodeConfig config) {
-        return maxMessageLength(
+        return ReplicaConfig.maxMessageLength(
                 config.getInt(NodeSetting.APPEND_MAX_BYTES), config.getInt(NodeSetting.MAX_COMMAND_BYTES));
-    }
-
-    /** Returns the length in bytes of the longest message that a node with these limits sends to a peer. */
-    public static int maxMessageLength(final int appendBytes, final int commandBytes) {
-        final int maxPayloadLength = commandBytes + EntryFrame.MAX_PAYLOAD_LENGTH - EntryFrame.MAX_COMMAND_LENGTH;
-        return Math.max(
-                PeerMessage.maxAppendLength(appendBytes, maxPayloadLength),
-                PeerMessage.maxPartLength(SnapshotConfig.MAX_CHUNK_LENGTH));
     }
 
     /** Returns the settings of the consensus core, with new random seeds. */
@@ -184,12 +159,17 @@ public final class PartSettings {
                 .maxInflightAppends(config.getInt(NodeSetting.INFLIGHT_MAX))
                 .maxUncommittedEntries(config.getInt(NodeSetting.UNCOMMITTED_MAX))
                 .eagerCommit(config.isOn(NodeSetting.EAGER_COMMIT))
-                .leaseDurationNs(leaseNs(config))
+                .leaseDurationNs(timing(config).leaseNs())
                 .maxApplyAheadEntries(config.isOn(NodeSetting.APPLY_BEFORE_PERSIST) ? Integer.MAX_VALUE : 0)
                 .quietStart(true)
                 .stepDownOnRemoval(false)
                 .firstReadId(1 + (environment.nextRandom() >>> 1 & 0xFF_FFFF_FFFFL))
                 .seed(environment.nextRandom())
                 .build();
+    }
+
+    /** Returns whether a node announces its address to the other members. */
+    public static boolean isAdvertised(final NodeConfig config) {
+        return config.toProperties().containsKey("advertise");
     }
 }

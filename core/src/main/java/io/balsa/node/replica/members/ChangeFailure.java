@@ -1,15 +1,24 @@
 package io.balsa.node.replica.members;
 
 import io.balsa.consensus.Refusal;
-import io.balsa.node.ChangeException;
 
-/** Explains to an operator why a change of the cluster has failed. Threading: stateless. */
-final class ChangeFailures {
-    private ChangeFailures() {}
+/** Explains to an operator why a change of the cluster has failed. Applications get it as a {@link io.balsa.node.ChangeException}. */
+public final class ChangeFailure extends RuntimeException {
+    private final int refusal;
+
+    private ChangeFailure(final String message, final int refusal) {
+        super(message);
+        this.refusal = refusal;
+    }
+
+    /** Returns one of {@link Refusal}, or 0 if the outcome is not known. */
+    public int refusal() {
+        return refusal;
+    }
 
     /** The change was rejected. */
-    static ChangeException refused(final String what, final int nodeId, final int refusal, final int leaderId) {
-        return new ChangeException(head(what, nodeId, refusal) + ", leaderId=" + leaderId + advice(refusal), refusal);
+    static ChangeFailure refused(final String what, final int nodeId, final int refusal, final int leaderId) {
+        return new ChangeFailure(head(what, nodeId, refusal) + ", leaderId=" + leaderId + advice(refusal), refusal);
     }
 
     /** @param nodeId id of the node that was asked, which may differ from the node that the change adds or removes */
@@ -29,13 +38,13 @@ final class ChangeFailures {
     }
 
     /** The change was rejected. The text in {@code details} ends with advice for the operator. */
-    static ChangeException explained(final String what, final int nodeId, final int refusal, final String details) {
-        return new ChangeException(head(what, nodeId, refusal) + ", " + details, refusal);
+    static ChangeFailure explained(final String what, final int nodeId, final int refusal, final String details) {
+        return new ChangeFailure(head(what, nodeId, refusal) + ", " + details, refusal);
     }
 
     /** The change was rejected because a new voter is not connected. */
-    static ChangeException absent(final String what, final int nodeId, final int absentId) {
-        return new ChangeException(
+    static ChangeFailure absent(final String what, final int nodeId, final int absentId) {
+        return new ChangeFailure(
                 head(what, nodeId, Refusal.NOT_CONNECTED) + ", absentId=" + absentId
                         + "; start that node first, then add it; if its replica has stopped, its log says why",
                 Refusal.NOT_CONNECTED);
@@ -46,8 +55,8 @@ final class ChangeFailures {
      *
      * @param refusal {@link Refusal#NOT_CONNECTED} or {@link Refusal#NOT_CAUGHT_UP}
      */
-    static ChangeException needed(final String what, final int nodeId, final int refusal, final int neededId) {
-        return new ChangeException(
+    static ChangeFailure needed(final String what, final int nodeId, final int refusal, final int neededId) {
+        return new ChangeFailure(
                 head(what, nodeId, refusal) + ", neededId=" + neededId
                         + "; the remaining voters would have no majority without that node: "
                         + (refusal == Refusal.NOT_CONNECTED ? "start it" : "wait until it has caught up")
@@ -56,8 +65,8 @@ final class ChangeFailures {
     }
 
     /** The change was rejected because a new node cannot apply the active command version. */
-    static ChangeException tooOld(final String what, final int nodeId, final int tooOldId) {
-        return new ChangeException(
+    static ChangeFailure tooOld(final String what, final int nodeId, final int tooOldId) {
+        return new ChangeFailure(
                 head(what, nodeId, Refusal.TOO_OLD) + ", tooOldId="
                         + tooOldId + "; start that node with the release that the others run,"
                         + " and without the setting max.command.version. Then add it",
@@ -69,8 +78,8 @@ final class ChangeFailures {
      *
      * @param isNeeded whether the cluster already requires two zones for each commit
      */
-    static ChangeException zones(final String what, final int nodeId, final boolean isNeeded, final String zones) {
-        return new ChangeException(
+    static ChangeFailure zones(final String what, final int nodeId, final boolean isNeeded, final String zones) {
+        return new ChangeFailure(
                 head(what, nodeId, Refusal.ZONES) + ", zone by node="
                         + zones
                         + (isNeeded
@@ -82,8 +91,8 @@ final class ChangeFailures {
     }
 
     /** The change has failed because another change has removed the new voter. */
-    static ChangeException overruled(final String what, final int nodeId) {
-        return new ChangeException(
+    static ChangeFailure overruled(final String what, final int nodeId) {
+        return new ChangeFailure(
                 what + " refused by node " + nodeId
                         + ": reason=another change has removed the new voter;"
                         + " check the members, then add the voter again",
@@ -91,15 +100,15 @@ final class ChangeFailures {
     }
 
     /** The request was rejected because the node has stopped. */
-    static ChangeException stopped(final int nodeId) {
-        return new ChangeException(
+    static ChangeFailure stopped(final int nodeId) {
+        return new ChangeFailure(
                 "request refused by node " + nodeId + ": reason=the node has stopped; ask the current leader",
                 Refusal.NOT_LEADER);
     }
 
     /** The outcome is unknown: the change is in the log, but a later leader may still remove it. */
-    static ChangeException unknown(final String what, final int nodeId, final String why) {
-        return new ChangeException(
+    static ChangeFailure unknown(final String what, final int nodeId, final String why) {
+        return new ChangeFailure(
                 what + " may or may not take effect: reportedBy=" + nodeId + ", reason=" + why
                         + "; check the leader and the members in the status of the cluster",
                 0);

@@ -1,8 +1,6 @@
-package io.balsa.node.settings;
+package io.balsa.node;
 
 import io.balsa.network.PeerAddress;
-import io.balsa.node.Member;
-import io.balsa.node.NodeConfig;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -19,11 +17,6 @@ public final class MemberSettings {
                 .filter(member -> member.nodeId() == nodeId)
                 .findFirst()
                 .orElse(null);
-    }
-
-    /** Returns whether a node announces its address to the other members. */
-    public static boolean isAdvertised(final NodeConfig config) {
-        return config.toProperties().containsKey("advertise");
     }
 
     /** Returns whether the host stands for all addresses of a machine, such as 0.0.0.0. Other machines cannot connect to such an address. */
