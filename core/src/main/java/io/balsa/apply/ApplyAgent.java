@@ -38,9 +38,6 @@ import org.jspecify.annotations.Nullable;
  * reported to the client, see {@link MachineCalls}. Exceptions about a damaged log are not wrapped.
  */
 public final class ApplyAgent implements Agent {
-    /** Why a quarantined replica refuses a request. */
-    public static final String QUARANTINED =
-            "this replica is quarantined, because its state differs from that of the others; ask another member";
 
     /** Number of ticks between two attempts to store the state on a full disk. */
     private static final int RETRY_TICKS = 20;
@@ -138,7 +135,7 @@ public final class ApplyAgent implements Agent {
      * Returns the shares of a leader's term. A group of a host has none until it is busy, or until a command with a deadline finds others
      * before it. The state must be at hand. The caller must report each command that it appends from now on.
      */
-    public @Nullable CommandShares shares(final long term, final long lastIndex, final boolean hasDeadline) {
+    public @Nullable CommandShares openShares(final long term, final long lastIndex, final boolean hasDeadline) {
         final EntryBatches entries = applier.entries;
         if (entries.timer == null || entries.timer.term() != term) {
             final boolean isBusy = lastIndex - appliedIndex() >= (hasDeadline ? 2 : BUSY_ENTRIES);

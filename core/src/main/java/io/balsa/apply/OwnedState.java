@@ -27,6 +27,10 @@ import org.jspecify.annotations.Nullable;
  * passes the state on with {@link StateSnapshots#awaitRestore}. Pass them as arguments, and never keep them in a field.
  */
 public final class OwnedState {
+    /** Why a quarantined replica refuses a request. */
+    public static final String QUARANTINED =
+            "this replica is quarantined, because its state differs from that of the others; ask another member";
+
     final ReplicatedState state;
     private final Applier applier;
     private @Nullable ApplyTurns turns;
@@ -181,7 +185,7 @@ public final class OwnedState {
     /** Returns why a client may not copy the snapshots, or null if it may. */
     public @Nullable String whyNoCopy(final long connectionId, final byte[] credentials) {
         final String refusal = whyNoAdministrator(connectionId, credentials);
-        final String reason = applier.reply.isQuarantined() ? ApplyAgent.QUARANTINED : state.machine.whyNoBackup();
+        final String reason = applier.reply.isQuarantined() ? QUARANTINED : state.machine.whyNoBackup();
         return (refusal != null || reason.isEmpty()) ? refusal : reason;
     }
 

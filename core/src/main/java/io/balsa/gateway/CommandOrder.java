@@ -47,7 +47,7 @@ public final class CommandOrder {
      * @param ackedSequence the client knows the results of all commands up to this one
      * @param term the term in which this node is leader
      */
-    public boolean mayFollow(
+    public boolean tryFollow(
             final long connectionId,
             final long sessionId,
             final long sequence,
@@ -72,7 +72,7 @@ public final class CommandOrder {
         return streamOf(connectionId, sessionId).acked;
     }
 
-    /** Returns whether a command would overtake a deferred one. An acknowledgement counts once {@link #mayFollow} has seen it. */
+    /** Returns whether a command would overtake a deferred one. An acknowledgement counts once {@link #tryFollow} has seen it. */
     public boolean followsDeferred(final long connectionId, final long sessionId, final long sequence) {
         final Stream stream = streamOf(connectionId, sessionId);
         return stream.deferred != 0 && sequence > Math.max(stream.deferred, stream.acked + 1);

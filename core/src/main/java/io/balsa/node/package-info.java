@@ -72,7 +72,7 @@
  * <ul>
  *   <li>In the first message on each connection, it reports that it is a witness. {@code WitnessEntries} in {@code io.balsa.network} then
  *       removes the payloads from the entries that are sent to the witness.
- *   <li>The witness runs a {@link io.balsa.apply.WitnessMachine}, and {@code ClientRequests} rejects all reads.
+ *   <li>The witness runs a {@link io.balsa.apply.WitnessMachine}, and {@code ReadRequests} rejects all reads.
  *   <li>Its snapshots contain only the head, which describes the snapshot. The witness takes snapshots as usual. If the leader offers a
  *       snapshot, {@code SnapshotTransfer} requests only the head.
  *   <li>Its directory, its snapshots and its entries are each marked, so that no full node or tool mistakes them for real data.

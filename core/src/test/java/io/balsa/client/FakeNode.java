@@ -191,7 +191,7 @@ public final class FakeNode implements IngressHandler, ClientConfig.LocalNode, A
             return refuseCommand(connectionId, sessionId, sequence, ResponseStatus.DISK_FULL);
         }
         commandEntry.wrapAndApplyHeader(buffer, offset, header);
-        if (!order.mayFollow(connectionId, sessionId, sequence, commandEntry.ackedSequence(), cluster.term)) {
+        if (!order.tryFollow(connectionId, sessionId, sequence, commandEntry.ackedSequence(), cluster.term)) {
             return refuseCommand(connectionId, sessionId, sequence, ResponseStatus.NOT_LEADER);
         }
         order.onTaken(connectionId, sessionId, sequence);

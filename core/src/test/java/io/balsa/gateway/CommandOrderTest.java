@@ -34,9 +34,9 @@ class CommandOrderTest {
             forgetful.onRefused(connectionId, 7, 1);
         }
 
-        assertThat(forgetful.mayFollow(1, 7, 1, 0, 1)).isFalse();
-        assertThat(forgetful.mayFollow(1, 7, 2, 1, 1)).isTrue();
-        assertThat(forgetful.mayFollow(2, 7, 2, 1, 1)).isFalse();
+        assertThat(forgetful.tryFollow(1, 7, 1, 0, 1)).isFalse();
+        assertThat(forgetful.tryFollow(1, 7, 2, 1, 1)).isTrue();
+        assertThat(forgetful.tryFollow(2, 7, 2, 1, 1)).isFalse();
     }
 
     @Test
@@ -44,7 +44,7 @@ class CommandOrderTest {
         take(1, 0, TERM);
         order.onDeferred(CONNECTION, SESSION, 2);
 
-        assertThat(order.mayFollow(CONNECTION, SESSION, 2, 1, TERM)).isTrue();
+        assertThat(order.tryFollow(CONNECTION, SESSION, 2, 1, TERM)).isTrue();
         assertThat(order.followsDeferred(CONNECTION, SESSION, 3)).isTrue();
         assertThat(order.followsDeferred(CONNECTION, SESSION, 2)).isFalse();
         take(2, 1, TERM);
@@ -53,7 +53,7 @@ class CommandOrderTest {
 
     @Test
     void shouldTakeTheFirstCommandOfAConnectionForTheOldestOne() {
-        assertThat(order.mayFollow(CONNECTION, SESSION, 40, 0, TERM)).isTrue();
+        assertThat(order.tryFollow(CONNECTION, SESSION, 40, 0, TERM)).isTrue();
 
         assertThat(order.ackedSequence(CONNECTION, SESSION)).isEqualTo(39);
     }
@@ -78,11 +78,11 @@ class CommandOrderTest {
         take(1, 0, TERM);
         order.onRefused(CONNECTION, SESSION, 2);
 
-        assertThat(order.mayFollow(CONNECTION, SESSION, 2, 1, TERM)).isFalse();
+        assertThat(order.tryFollow(CONNECTION, SESSION, 2, 1, TERM)).isFalse();
         order.onRefused(CONNECTION, SESSION, 3);
 
-        assertThat(order.mayFollow(CONNECTION, SESSION, 3, 2, TERM)).isFalse();
-        assertThat(order.mayFollow(CONNECTION, SESSION, 4, 3, TERM)).isTrue();
+        assertThat(order.tryFollow(CONNECTION, SESSION, 3, 2, TERM)).isFalse();
+        assertThat(order.tryFollow(CONNECTION, SESSION, 4, 3, TERM)).isTrue();
     }
 
     @Test
@@ -90,17 +90,17 @@ class CommandOrderTest {
         take(1, 0, TERM);
         take(2, 0, TERM);
 
-        assertThat(order.mayFollow(CONNECTION, SESSION, 2, 1, TERM + 2)).isFalse();
-        assertThat(order.mayFollow(CONNECTION, SESSION, 3, 2, TERM + 2)).isTrue();
+        assertThat(order.tryFollow(CONNECTION, SESSION, 2, 1, TERM + 2)).isFalse();
+        assertThat(order.tryFollow(CONNECTION, SESSION, 3, 2, TERM + 2)).isTrue();
     }
 
     @Test
     void shouldStartAgainForEachConnectionAndSession() {
         order.onRefused(CONNECTION, SESSION, 1);
 
-        assertThat(order.mayFollow(CONNECTION, SESSION, 1, 0, TERM)).isFalse();
-        assertThat(order.mayFollow(2 * CONNECTION, SESSION, 1, 0, TERM)).isTrue();
-        assertThat(order.mayFollow(2 * CONNECTION, SESSION + 1, 1, 0, TERM)).isTrue();
+        assertThat(order.tryFollow(CONNECTION, SESSION, 1, 0, TERM)).isFalse();
+        assertThat(order.tryFollow(2 * CONNECTION, SESSION, 1, 0, TERM)).isTrue();
+        assertThat(order.tryFollow(2 * CONNECTION, SESSION + 1, 1, 0, TERM)).isTrue();
     }
 
     @Test
@@ -110,15 +110,15 @@ class CommandOrderTest {
         }
 
         for (int slot = 0; slot < 1000; slot++) {
-            assertThat(order.mayFollow(CONNECTION + slot, SESSION, slot + 1, slot, TERM))
+            assertThat(order.tryFollow(CONNECTION + slot, SESSION, slot + 1, slot, TERM))
                     .isFalse();
-            assertThat(order.mayFollow(CONNECTION + slot, SESSION, slot + 2, slot + 1, TERM))
+            assertThat(order.tryFollow(CONNECTION + slot, SESSION, slot + 2, slot + 1, TERM))
                     .isTrue();
         }
     }
 
     private void take(final long sequence, final long ackedSequence, final long term) {
-        assertThat(order.mayFollow(CONNECTION, SESSION, sequence, ackedSequence, term))
+        assertThat(order.tryFollow(CONNECTION, SESSION, sequence, ackedSequence, term))
                 .isTrue();
         order.onTaken(CONNECTION, SESSION, sequence);
     }

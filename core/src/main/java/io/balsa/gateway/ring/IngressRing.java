@@ -103,7 +103,7 @@ public final class IngressRing {
             final DirectBuffer buffer,
             final int offset,
             final int length) {
-        return offer(COMMAND, connectionId, deadlineNs, buffer, offset, length);
+        return offer(COMMAND, connectionId, deadlineNs, Deadlines.NONE, buffer, offset, length);
     }
 
     /**
@@ -118,7 +118,7 @@ public final class IngressRing {
             final DirectBuffer buffer,
             final int offset,
             final int length) {
-        return offer(SESSION_OPEN, connectionId, correlationId, buffer, offset, length);
+        return offer(SESSION_OPEN, connectionId, correlationId, Deadlines.NONE, buffer, offset, length);
     }
 
     /**
@@ -133,7 +133,7 @@ public final class IngressRing {
             final DirectBuffer buffer,
             final int offset,
             final int length) {
-        return offer(SESSION_CLOSE, connectionId, correlationId, buffer, offset, length);
+        return offer(SESSION_CLOSE, connectionId, correlationId, Deadlines.NONE, buffer, offset, length);
     }
 
     /**
@@ -180,17 +180,7 @@ public final class IngressRing {
             final int offset,
             final int length) {
         reader.noteQuery();
-        final int index = Rings.tryClaim(ring, groupId, isRelaxed ? RELAXED_QUERY : QUERY, QUERY_OFFSET + length);
-        if (index == RingBuffer.INSUFFICIENT_CAPACITY) {
-            return false;
-        }
-        final MutableDirectBuffer record = ring.buffer();
-        record.putLong(index + CONNECTION_ID_OFFSET, connectionId, ByteOrder.LITTLE_ENDIAN);
-        record.putLong(index + CORRELATION_ID_OFFSET, correlationId, ByteOrder.LITTLE_ENDIAN);
-        record.putLong(index + BODY_OFFSET, deadlineNs, ByteOrder.LITTLE_ENDIAN);
-        record.putBytes(index + QUERY_OFFSET, buffer, offset, length);
-        ring.commit(index);
-        return true;
+        return offer(isRelaxed ? RELAXED_QUERY : QUERY, connectionId, correlationId, deadlineNs, buffer, offset, length);
     }
 
     /**
@@ -200,7 +190,7 @@ public final class IngressRing {
      * @return false if the ring is full
      */
     public boolean offerTakeSnapshot(final long connectionId, final long correlationId, final byte[] credentials) {
-        return offer(TAKE_SNAPSHOT, connectionId, correlationId, new UnsafeBuffer(credentials), 0, credentials.length);
+        return offer(TAKE_SNAPSHOT, connectionId, correlationId, Deadlines.NONE, new UnsafeBuffer(credentials), 0, credentials.length);
     }
 
     /**
@@ -219,7 +209,7 @@ public final class IngressRing {
         body.putBytes(2 * Long.BYTES, credentials);
         body.putLong(0, snapshotIndex, ByteOrder.LITTLE_ENDIAN);
         body.putLong(Long.BYTES, offset, ByteOrder.LITTLE_ENDIAN);
-        return offer(READ_SNAPSHOT, connectionId, correlationId, body, 0, body.capacity());
+        return offer(READ_SNAPSHOT, connectionId, correlationId, Deadlines.NONE, body, 0, body.capacity());
     }
 
     /**
@@ -230,7 +220,7 @@ public final class IngressRing {
      */
     public boolean offerReceiveEvents(
             final long connectionId, final long correlationId, final DirectBuffer buffer, final int offset) {
-        return offer(RECEIVE_EVENTS, connectionId, correlationId, buffer, offset, 2 * Long.BYTES);
+        return offer(RECEIVE_EVENTS, connectionId, correlationId, Deadlines.NONE, buffer, offset, 2 * Long.BYTES);
     }
 
     /**
@@ -249,7 +239,33 @@ public final class IngressRing {
         body.putBytes(2 * Integer.BYTES, credentials);
         body.putInt(0, operation, ByteOrder.LITTLE_ENDIAN);
         body.putInt(Integer.BYTES, nodeId, ByteOrder.LITTLE_ENDIAN);
-        return offer(CHANGE_CLUSTER, connectionId, correlationId, body, 0, body.capacity());
+        return offer(CHANGE_CLUSTER, connectionId, correlationId, Deadlines.NONE, body, 0, body.capacity());
+    }
+
+    /** @param queryDeadlineNs only a query has room for it, before its body */
+    private boolean offer(
+            final int type,
+            final long connectionId,
+            final long correlationId,
+            final long queryDeadlineNs,
+            final DirectBuffer buffer,
+            final int offset,
+            final int length) {
+        final boolean isQuery = type == QUERY || type == RELAXED_QUERY;
+        final int bodyOffset = isQuery ? QUERY_OFFSET : BODY_OFFSET;
+        final int index = Rings.tryClaim(ring, groupId, type, bodyOffset + length);
+        if (index == RingBuffer.INSUFFICIENT_CAPACITY) {
+            return false;
+        }
+        final MutableDirectBuffer record = ring.buffer();
+        record.putLong(index + CONNECTION_ID_OFFSET, connectionId, ByteOrder.LITTLE_ENDIAN);
+        record.putLong(index + CORRELATION_ID_OFFSET, correlationId, ByteOrder.LITTLE_ENDIAN);
+        if (isQuery) {
+            record.putLong(index + BODY_OFFSET, queryDeadlineNs, ByteOrder.LITTLE_ENDIAN);
+        }
+        record.putBytes(index + bodyOffset, buffer, offset, length);
+        ring.commit(index);
+        return true;
     }
 
     /** Returns whether the ring is empty. Only the thread that polls may call this. */
@@ -353,25 +369,6 @@ public final class IngressRing {
             ring.controlledRead(reader, limit - reader.taken);
         }
         return reader.taken;
-    }
-
-    private boolean offer(
-            final int type,
-            final long connectionId,
-            final long correlationId,
-            final DirectBuffer buffer,
-            final int offset,
-            final int length) {
-        final int index = Rings.tryClaim(ring, groupId, type, BODY_OFFSET + length);
-        if (index == RingBuffer.INSUFFICIENT_CAPACITY) {
-            return false;
-        }
-        final MutableDirectBuffer record = ring.buffer();
-        record.putLong(index + CONNECTION_ID_OFFSET, connectionId, ByteOrder.LITTLE_ENDIAN);
-        record.putLong(index + CORRELATION_ID_OFFSET, correlationId, ByteOrder.LITTLE_ENDIAN);
-        record.putBytes(index + BODY_OFFSET, buffer, offset, length);
-        ring.commit(index);
-        return true;
     }
 
     /** Converts records to method calls. */

@@ -190,7 +190,7 @@ final class RequestQueues implements IngressRouter, ToIntFunction<IngressHandler
             count++;
         }
         if (!queue.isEmpty() && queue.bytes() <= leftBytes) {
-            slot.replica().gate().waitFor(WaitReason.GROUPS);
+            slot.replica().gate().onWait(WaitReason.GROUPS);
         }
         if (raft.lastIndex() > lastIndex) {
             slot.unsyncedFromIndex = slot.unsyncedBytes == 0 ? lastIndex + 1 : slot.unsyncedFromIndex;

@@ -55,7 +55,7 @@ final class Health implements Part {
     @Override
     public void tick(final long nowNs) {
         stuckCommits.tick(handOver);
-        fitness.tick(nowNs, requests.isDiskFull(), stuckCommits.isStuck());
+        fitness.tick(nowNs, requests.room().isDiskFull(), stuckCommits.isStuck());
         status.onFitness(fitness.cause(), fitness.sinceNs());
         missingLeader.tick(raft);
         requests.refuseWrites(stuckCommits.isStuck());
@@ -74,7 +74,7 @@ final class Health implements Part {
 
     /** Returns whether this leader rejects writes, because its disk or the disks of a majority cannot store them. */
     private boolean rejectsWrites() {
-        return raft.isLeader() && (requests.isDiskFull() || stuckCommits.isStuck());
+        return raft.isLeader() && (requests.room().isDiskFull() || stuckCommits.isStuck());
     }
 
     /** Only a tick publishes that the disk has room again. */

@@ -59,7 +59,7 @@ final class WriteObstacles implements PublishedStatus.Obstacles {
         uncommittedTicks =
                 raft.commitIndex() == commitIndex && raft.lastIndex() > commitIndex ? uncommittedTicks + 1 : 0;
         commitIndex = raft.commitIndex();
-        requests.reviewRejection();
+        requests.room().reviewRejection();
     }
 
     /** Looks for the obstacles that only the duty cycle can see. */
@@ -79,7 +79,7 @@ final class WriteObstacles implements PublishedStatus.Obstacles {
 
     /** Returns through how many ticks the replica may sleep. No input reports the end of an obstacle. */
     long quietTicks() {
-        return seenInCycle.isEmpty() && !requests.isLastRejected()
+        return seenInCycle.isEmpty() && !requests.room().isLastRejected()
                 ? Part.IDLE
                 : raft.status().config().heartbeatTicks();
     }
@@ -116,6 +116,6 @@ final class WriteObstacles implements PublishedStatus.Obstacles {
         if (guard != null) {
             return guard.whyNoWrites(commandBytes);
         }
-        return leads() && requests.isLastRejected() ? "the state machine had no room for the last command" : "";
+        return leads() && requests.room().isLastRejected() ? "the state machine had no room for the last command" : "";
     }
 }
