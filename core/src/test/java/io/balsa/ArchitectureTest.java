@@ -54,6 +54,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.agrona.AbstractMutableDirectBuffer;
@@ -218,6 +219,31 @@ class ArchitectureTest {
             .withImportOption(place -> !place.matches(LIBRARIES_OF_TESTS) && !isFixture(place))
             .importPackages("io.balsa");
 
+    private static final FileGraph SOURCES =
+            FileGraph.of(BALSA.stream().filter(type -> !type.getPackageName().startsWith("io.balsa.consensus")));
+
+    /** The circles of files that exist, each by its main file and its size. */
+    private static final Map<String, Integer> CIRCLES = Map.ofEntries(
+            // Documented types name each other, or offer their own implementations.
+            entry("kv.KvClient", 4),
+            entry("statemachine.StateMachine", 3),
+            entry("statemachine.StateSnapshot", 2),
+            entry("typed.Codec", 8),
+            // The JDK's provider of selectors and channels has this shape.
+            entry("tls.TlsSockets", 8),
+            // An owner and its parts refer to each other at run time.
+            entry("apply.SessionImage", 13),
+            entry("client.ClientWiring", 6),
+            entry("gateway.GatewayChannel", 4),
+            entry("kv.KvWatchHub", 6),
+            entry("kv.store.RevisionStore", 19),
+            entry("log.segment.SegmentedLog", 20),
+            entry("node.groups.GroupLoop", 2),
+            entry("node.groups.GroupReplicas", 6),
+            entry("node.groups.Groups", 8),
+            entry("node.replica.peers.PeerRouter", 5),
+            entry("node.snapshot.SnapshotThread", 5));
+
     @ParameterizedTest
     @MethodSource("packages")
     void shouldDependOnlyOnAllowedPackages(final String name) {
@@ -270,21 +296,37 @@ class ArchitectureTest {
         check(slices().matching("io.balsa.consensus.(*)..").should().beFreeOfCycles());
     }
 
-    /** The subpackages may use the settings and values of {@code node}, but not the front that builds them. */
+    /**
+     * The documented package {@code node} has both the fronts and the values, such as {@code NodeConfig} and {@code Member}. The fronts
+     * build a host, which reads these values. All other subpackages are below this circle, and no circle of files leads through it.
+     */
     @Test
-    void shouldNotUseTheNodeInItsSubpackages() {
-        check(noClasses()
-                .that()
-                .resideInAPackage("io.balsa.node.*..")
-                .should()
-                .dependOnClassesThat()
-                .haveNameMatching("io.balsa.node.(RaftNode|RaftHost|RaftGroup|MachineEnvironment|OwnClient)"));
-        check(noClasses()
-                .that()
-                .resideInAPackage("io.balsa.node.snapshot")
-                .should()
-                .dependOnClassesThat()
-                .resideInAPackage("io.balsa.node"));
+    void shouldHaveOnlyTheHostsInACircleWithTheNode() {
+        assertThat(SOURCES.ofPackages().circles())
+                .filteredOn(circle -> circle.stream().anyMatch(name -> name.startsWith("io.balsa.node")))
+                .containsExactly(Set.of("io.balsa.node", "io.balsa.node.groups", "io.balsa.node.host"));
+    }
+
+    @Test
+    void shouldHaveNoNewCircleOfFiles() {
+        final Set<Set<String>> circles = SOURCES.circles();
+
+        assertThat(circles)
+                .as("circles across packages")
+                .allMatch(circle ->
+                        circle.stream().map(FileGraph::packageOf).distinct().count() == 1);
+        assertThat(circles)
+                .as("pass the part only what it needs; if a circle has shrunk, lower its size in CIRCLES")
+                .map(ArchitectureTest::nameAndSize)
+                .containsExactlyInAnyOrderElementsOf(CIRCLES.entrySet());
+    }
+
+    private static Map.Entry<String, Integer> nameAndSize(final Set<String> circle) {
+        final String name = CIRCLES.keySet().stream()
+                .filter(known -> circle.contains("io.balsa." + known))
+                .findAny()
+                .orElseGet(circle::toString);
+        return entry(name, circle.size());
     }
 
     @Test
@@ -294,7 +336,7 @@ class ArchitectureTest {
                 .resideInAPackage(tree("node.replica"))
                 .should()
                 .dependOnClassesThat()
-                .resideInAnyPackage(tree("node.host"), tree("network.tcp"))
+                .resideInAnyPackage(tree("node.host"), tree("node.groups"), tree("network.tcp"))
                 .orShould()
                 .dependOnClassesThat()
                 .haveNameMatching(".*[.](Thread|AgentRunner|Selector|ClientPort|IngressRing)")

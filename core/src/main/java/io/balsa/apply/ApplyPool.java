@@ -1,5 +1,6 @@
 package io.balsa.apply;
 
+import io.balsa.apply.ApplyThread.Turn;
 import io.balsa.pool.Permits;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -8,12 +9,12 @@ import org.agrona.BitUtil;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The apply threads of a host, and the rings that feed them. Any free thread runs the oldest waiting {@linkplain ApplyTurns turn}. A replica
+ * The apply threads of a host, and the rings that feed them. Any free thread runs the oldest waiting {@linkplain Turn turn}. A replica
  * has one turn at a time. So a slow or blocked state machine occupies one thread, and the other groups use the rest.
  *
  * <p>Threading: thread-safe. Its lock also passes a replica's state from the duty cycle to the apply thread.
  */
-public final class ApplyPool {
+public final class ApplyPool implements ApplyThread.Turns {
     /** A ring holds a batch of items of this length, up to {@link ApplyLimits#mostRingBytes}. */
     private static final long USUAL_ITEM_BYTES = 1024;
 
@@ -27,7 +28,7 @@ public final class ApplyPool {
     private final int maxQueryLength;
     private final List<ApplyThread> threads = new ArrayList<>();
     private final ArrayDeque<EntryRing> freeRings = new ArrayDeque<>();
-    private final ArrayDeque<ApplyTurns> waiting = new ArrayDeque<>();
+    private final ArrayDeque<Turn> waiting = new ArrayDeque<>();
     private volatile boolean hasTurn;
 
     /**
@@ -55,6 +56,7 @@ public final class ApplyPool {
     }
 
     /** Returns whether a turn waits for a thread. */
+    @Override
     public boolean hasTurn() {
         return hasTurn;
     }
@@ -73,7 +75,7 @@ public final class ApplyPool {
         freeRings.push(ring);
     }
 
-    void start(final ApplyTurns turn) {
+    void start(final Turn turn) {
         final boolean isFirst;
         synchronized (this) {
             isFirst = !hasTurn;
@@ -85,10 +87,9 @@ public final class ApplyPool {
         }
     }
 
-    /** Returns the oldest waiting turn, or null. The calling thread must count as busy, because the turn may block it. */
-    @Nullable
-    ApplyTurns next() {
-        final ApplyTurns turn;
+    @Override
+    public @Nullable Turn next() {
+        final Turn turn;
         synchronized (this) {
             turn = waiting.poll();
             hasTurn = !waiting.isEmpty();

@@ -3,6 +3,7 @@ package io.balsa.apply;
 import io.balsa.apply.call.CallScratch;
 import io.balsa.log.segment.ParkUntil;
 import org.agrona.concurrent.Agent;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The agent of one thread of an {@link ApplyPool}.
@@ -10,12 +11,26 @@ import org.agrona.concurrent.Agent;
  * <p>Errors: an exception ends only its turn. The duty cycle throws it when it takes that replica's state back.
  */
 public final class ApplyThread implements Agent {
-    private final ApplyPool pool;
+    /** The work of one replica. */
+    interface Turn {
+        void run(ApplyScratch scratch);
+    }
+
+    /** The turns that wait for a thread. */
+    interface Turns {
+        boolean hasTurn();
+
+        /** Returns the oldest waiting turn, or null. The calling thread must count as busy, because the turn may block it. */
+        @Nullable
+        Turn next();
+    }
+
+    private final Turns pool;
     private final ApplyScratch scratch;
     private final ParkUntil idleStrategy;
     private volatile boolean isBusy;
 
-    ApplyThread(final ApplyPool pool, final ApplyScratch scratch) {
+    ApplyThread(final Turns pool, final ApplyScratch scratch) {
         this.pool = pool;
         this.scratch = scratch;
         idleStrategy = new ParkUntil(pool::hasTurn, () -> ParkUntil.USUAL_NS);
@@ -46,7 +61,7 @@ public final class ApplyThread implements Agent {
             return 0;
         }
         isBusy = true;
-        final ApplyTurns turn = pool.next();
+        final Turn turn = pool.next();
         if (turn != null) {
             turn.run(scratch);
         }

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Threading: the duty cycle, except where a method says otherwise.
  */
-public final class ApplyTurns {
+public final class ApplyTurns implements ApplyThread.Turn {
     private record MembershipEntry(long index, byte[] payload) {}
 
     private final Applier applier;
@@ -166,7 +166,8 @@ public final class ApplyTurns {
     }
 
     /** Runs the turn. Threading: an apply thread. */
-    void run(final ApplyScratch scratch) {
+    @Override
+    public void run(final ApplyScratch scratch) {
         applier.use(scratch);
         try {
             if (snapshotStart == null) {

@@ -2,9 +2,9 @@ package io.balsa.client;
 
 import io.balsa.client.hosts.BalancePlan;
 import io.balsa.client.hosts.BalanceStep;
+import io.balsa.client.hosts.CallFrame;
 import io.balsa.client.hosts.Faults;
 import io.balsa.client.hosts.GroupWeights;
-import io.balsa.client.hosts.HostCall;
 import io.balsa.client.hosts.Inventory;
 import io.balsa.client.hosts.Leftovers;
 import io.balsa.client.hosts.Targets;
@@ -231,7 +231,7 @@ final class BalanceRun {
         }
         targets.onStep(step, null);
         if (step.isMove()) {
-            (step.call().operation() == HostCall.Operation.LEAD ? movedLeaders : movedReplicas).incrementAndGet();
+            (step.call().operation() == CallFrame.Operation.LEAD ? movedLeaders : movedReplicas).incrementAndGet();
         }
         return true;
     }

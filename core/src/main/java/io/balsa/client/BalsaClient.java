@@ -2,6 +2,7 @@ package io.balsa.client;
 
 import io.balsa.client.request.CallbackRequest;
 import io.balsa.client.request.DecodingRequest;
+import io.balsa.client.request.DecodingRequest.ResponseReader;
 import io.balsa.client.request.FutureRequest;
 import io.balsa.client.request.Request;
 import io.balsa.client.request.RequestPool;
@@ -10,6 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.function.IntFunction;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.SystemNanoClock;
@@ -31,10 +33,18 @@ public final class BalsaClient implements AutoCloseable {
     private final RequestPump pump;
     private final RequestPool pool;
     private final Thread thread;
-    /** The client that has handed this one out; null if this client has its own thread. */
-    private final @Nullable GroupClient groups;
+    /**
+     * The clients that a {@link GroupClient} has handed out, by group id.
+     *
+     * @param find returns null for a group without a client
+     * @param current opens a client if the group has none
+     */
+    record Siblings(IntFunction<@Nullable BalsaClient> find, IntFunction<BalsaClient> current) {}
 
-    private final ClientWrappers wrappers = new ClientWrappers();
+    /** Null if this client has its own thread. */
+    private final @Nullable Siblings groups;
+
+    private final ClientWrappers<BalsaClient> wrappers = new ClientWrappers<>();
 
     private BalsaClient(final ClientConfig config, final boolean endsWithoutLeader) {
         this(
@@ -63,7 +73,7 @@ public final class BalsaClient implements AutoCloseable {
             final NanoClock clock,
             final RequestPool pool,
             final Thread thread,
-            final GroupClient groups) {
+            final Siblings groups) {
         this.config = config;
         this.clock = clock;
         this.pump = pump;
@@ -302,7 +312,7 @@ public final class BalsaClient implements AutoCloseable {
             join(thread);
             return;
         }
-        final BalsaClient current = groups.find(config.groupId());
+        final BalsaClient current = groups.find().apply(config.groupId());
         // Calls of this object may have opened a later session.
         if (current != null && (current == this || !current.pump.holders().isHeld())) {
             final CompletableFuture<?> decided = current.pump.release();
@@ -336,17 +346,6 @@ public final class BalsaClient implements AutoCloseable {
             pump.run();
             throw e;
         }
-    }
-
-    /**
-     * Reads an object from a borrowed response, on the client's thread.
-     *
-     * @hidden only {@code TypedClient} uses it
-     */
-    @FunctionalInterface
-    public interface ResponseReader<T> {
-        /** Returns the object. */
-        T read(DirectBuffer buffer, int offset, int length);
     }
 
     /**
@@ -423,7 +422,7 @@ public final class BalsaClient implements AutoCloseable {
     private RequestPump beginSubmit() {
         return groups == null || pump.holders().tryBeginSubmit()
                 ? pump
-                : groups.current(config.groupId()).beginSubmit();
+                : groups.current().apply(config.groupId()).beginSubmit();
     }
 
     private void endSubmit(final RequestPump target) {

@@ -9,13 +9,13 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Threading: any thread.
  */
-final class ClientWrappers {
+final class ClientWrappers<C> {
     private long count;
-    private @Nullable BalsaClient current;
+    private @Nullable C current;
     private boolean isClosed;
 
     /** Returns the client for a new wrapper. */
-    synchronized BalsaClient add(final BalsaClient first, final Supplier<BalsaClient> successor) {
+    synchronized C add(final C first, final Supplier<C> successor) {
         if (current == null) {
             current = first;
         } else if (count == 0 && !isClosed) {
@@ -26,12 +26,12 @@ final class ClientWrappers {
     }
 
     /** Returns the client to end, or null if it has further wrappers. */
-    synchronized @Nullable BalsaClient remove() {
+    synchronized @Nullable C remove() {
         return --count == 0 ? current : null;
     }
 
     /** Allows no further successor, and returns the client to end. */
-    synchronized BalsaClient close(final BalsaClient first) {
+    synchronized C close(final C first) {
         isClosed = true;
         return current == null ? first : current;
     }

@@ -1,5 +1,6 @@
 package io.balsa.client;
 
+import io.balsa.client.request.Offers;
 import io.balsa.client.request.OutstandingRequests;
 import io.balsa.client.request.RequestEncoder;
 import io.balsa.client.request.RequestWindow;
@@ -143,7 +144,7 @@ final class CommandRequests {
      */
     long offer(final DirectBuffer buffer, final int offset, final int length, final long deadlineNs) {
         if (!isConnected()) {
-            return PipelinedClient.NOT_CONNECTED;
+            return Offers.NOT_CONNECTED;
         }
         if (length > leader.maxCommandBytes()) {
             throw new CommandTooLargeException(length, leader.maxCommandBytes());
@@ -151,7 +152,7 @@ final class CommandRequests {
         final int frameLength = CommandFrame.HEAD_LENGTH + length;
         final int at = size() < mostAccepted ? requests.claim(frameLength, mostAccepted) : OutstandingRequests.FULL;
         if (at == OutstandingRequests.FULL) {
-            return PipelinedClient.WINDOW_FULL;
+            return Offers.WINDOW_FULL;
         }
         leader.line.reserve(frameLength);
         final long sequence = requests.next() - sessionBase;

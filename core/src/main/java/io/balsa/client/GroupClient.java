@@ -32,6 +32,7 @@ public final class GroupClient implements AutoCloseable {
     private final GroupPumps pumps;
     private final NanoClock clock;
     private final RequestPool pool;
+    private final BalsaClient.Siblings siblings = new BalsaClient.Siblings(this::find, this::current);
     private final Thread thread;
 
     /** Guarded by itself. */
@@ -181,7 +182,7 @@ public final class GroupClient implements AutoCloseable {
     private BalsaClient add(final int groupId) {
         final ClientConfig settings = new ClientConfig(config, groupId, events.apply(groupId));
         final RequestPump pump = pumps.add(settings, idle -> closeIfUnneeded(groupId, idle));
-        final BalsaClient client = new BalsaClient(settings, pump, clock, pool, thread, this);
+        final BalsaClient client = new BalsaClient(settings, pump, clock, pool, thread, siblings);
         clients.put(groupId, client);
         final CompletableFuture<Void> unused = pump.ended().thenRun(() -> {
             synchronized (clients) {

@@ -6,7 +6,7 @@ import org.agrona.DirectBuffer;
 
 /** Keeps the exceptions of an event handler away from the client's thread, which also serves other callers and groups. */
 record GuardedEvents(EventHandler handler, int groupId) implements EventHandler {
-    private static final System.Logger LOGGER = Logs.named(BalsaClient.class.getName());
+    private static final System.Logger LOGGER = Logs.named("io.balsa.client.BalsaClient");
 
     /** Returns the same settings with a guarded handler. */
     static ClientConfig in(final ClientConfig config) {

@@ -1,5 +1,6 @@
 package io.balsa.client;
 
+import io.balsa.client.hosts.CallFrame;
 import io.balsa.client.hosts.HostCall;
 import io.balsa.client.hosts.Inventory;
 import io.balsa.client.hosts.Leftovers;
@@ -285,7 +286,7 @@ public final class HostAdmin {
         final int[] ids = groupIds.toArray();
         int start = 0;
         for (int end = 1; end <= ids.length; end++) {
-            if (end == ids.length || ids[end] != ids[end - 1] + 1 || end - start == HostCall.MAX_COUNT) {
+            if (end == ids.length || ids[end] != ids[end - 1] + 1 || end - start == CallFrame.MAX_COUNT) {
                 calls.add(callOfRun.apply(ids[start], end - start));
                 start = end;
             }

@@ -1,5 +1,6 @@
 package io.balsa.client;
 
+import io.balsa.client.request.Offers;
 import io.balsa.client.request.WaitReason;
 import io.balsa.client.request.WaitTimes;
 import io.balsa.codec.sbe.client.CommandReplyDecoder;
@@ -40,12 +41,12 @@ public final class PipelinedClient implements AutoCloseable {
      * Result of an offer: there is no session with a leader at the moment. The request was not accepted; continue
      * polling.
      */
-    public static final long NOT_CONNECTED = -1;
+    public static final long NOT_CONNECTED = Offers.NOT_CONNECTED;
     /**
      * Result of an offer: the limit for unanswered requests, or for their bytes, is reached. The request was not
      * accepted; poll and try again.
      */
-    public static final long WINDOW_FULL = -2;
+    public static final long WINDOW_FULL = Offers.WINDOW_FULL;
 
     private static final int FLUSH_THRESHOLD_BYTES = 32 * 1024;
 

@@ -47,9 +47,9 @@ final class PlacementCalls {
         PlacementMarks marks = PlacementMarks.NONE;
         for (final int hostId : placingIds) {
             marks = marks.merge(
-                    PlacementMarks.decode(calls.change(survey, hostId, PlacementMarks.NONE.call(0))), any -> true);
+                    PlacementMarks.decode(calls.change(survey, hostId, new HostCall.Mark(PlacementMarks.NONE, 0))), any -> true);
         }
-        return store(calls, survey, placingIds, marks.with(key, isSet).call(0));
+        return store(calls, survey, placingIds, new HostCall.Mark(marks.with(key, isSet), 0));
     }
 
     /** Stores the changes to the inventory of a survey. A majority is enough, because each survey merges all copies. */

@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * {@link #trySubmit} and {@link #close}. Every request is completed, even after the thread has ended.
  */
 final class RequestPump implements Runnable, ReplyHandler {
-    private static final System.Logger LOGGER = Logs.named(BalsaClient.class.getName());
+    private static final System.Logger LOGGER = Logs.named("io.balsa.client.BalsaClient");
     private static final long MAX_WAIT_NS = TimeUnit.SECONDS.toNanos(1);
     private static final int KEPT_MAP_SLOTS = 128;
     private static final float MAP_LOAD = 0.6f;

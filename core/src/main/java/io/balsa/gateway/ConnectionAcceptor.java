@@ -22,7 +22,7 @@ import org.agrona.CloseHelper;
  * <p>Threading: the gateway's thread.
  */
 final class ConnectionAcceptor implements Consumer<SelectionKey>, AutoCloseable {
-    private static final System.Logger LOGGER = Logs.named(ClientGateway.class.getName());
+    private static final System.Logger LOGGER = Logs.named("io.balsa.gateway.ClientGateway");
     private static final int BACKLOG = 128;
     /** Maximum number of connections accepted in one call. The thread has other work to do; the remaining clients wait in the backlog. */
     private static final int MAX_ACCEPTED = 32;

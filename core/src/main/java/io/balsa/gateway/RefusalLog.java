@@ -9,7 +9,7 @@ import java.lang.System.Logger.Level;
  * <p>Threading: the gateway's thread.
  */
 final class RefusalLog {
-    private static final System.Logger LOGGER = Logs.named(ClientGateway.class.getName());
+    private static final System.Logger LOGGER = Logs.named("io.balsa.gateway.ClientGateway");
     private static final long INTERVAL_NS = 10_000_000_000L;
 
     private boolean loggedBefore;

@@ -4,6 +4,7 @@ import io.balsa.client.BalsaClient;
 import io.balsa.client.ClientException;
 import io.balsa.client.ReadMode;
 import io.balsa.client.ResponseLostException;
+import io.balsa.client.request.DecodingRequest.ResponseReader;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -21,7 +22,7 @@ public final class TypedClient<C, Q, R> implements AutoCloseable {
     private final BalsaClient client;
     private final Codecs<C, Q, R> codecs;
     private final Runnable release;
-    private final BalsaClient.ResponseReader<R> results = this::decodeFrom;
+    private final ResponseReader<R> results = this::decodeFrom;
     private final AtomicBoolean isClosed = new AtomicBoolean();
 
     /**

@@ -15,8 +15,8 @@ import io.balsa.client.ReplicaReport;
 import io.balsa.client.RequestRejectedException;
 import io.balsa.client.SnapshotRequest;
 import io.balsa.client.hosts.CallFrame;
+import io.balsa.client.hosts.CallFrame.Operation;
 import io.balsa.client.hosts.HostCall;
-import io.balsa.client.hosts.HostCall.Operation;
 import io.balsa.client.hosts.Leftovers;
 import io.balsa.codec.sbe.client.ClusterOperation;
 import io.balsa.consensus.membership.MembershipChange;
@@ -210,7 +210,7 @@ class HostAdminTest extends CountingHosts {
                 settings -> settings.adminUsers("*")
                         .set(NodeSetting.MAX_COMMAND_BYTES, 16)
                         .set(NodeSetting.MAX_RESPONSE_BYTES, 16));
-        admin().create(0, HostCall.MAX_COUNT, 1);
+        admin().create(0, CallFrame.MAX_COUNT, 1);
         add(1, 7);
         admin().join(8, 3);
         admin().join(7, 3);
@@ -218,7 +218,7 @@ class HostAdminTest extends CountingHosts {
                 HostCall.Join.of(admin().survey(7).groups().get(7).get(0));
         hosts.stop(3);
 
-        assertThat(admin().remove(0, HostCall.MAX_COUNT)).isEqualTo(HostCall.MAX_COUNT);
+        assertThat(admin().remove(0, CallFrame.MAX_COUNT)).isEqualTo(CallFrame.MAX_COUNT);
 
         IntStream.of(1, 2).forEach(hosts::stop);
         beforeMachine = groupId -> {

@@ -141,8 +141,8 @@ final class PortProbe {
                 ClusterChange.send(
                         ofGroup, ClusterOperation.valueOf(name[1]), name[1].equals("REMOVE") ? UNKNOWN_ID : 1);
             case "HostRequest" -> {
-                final HostCall.Operation operation = HostCall.Operation.valueOf(name[1]);
-                callHost((operation == HostCall.Operation.INIT
+                final CallFrame.Operation operation = CallFrame.Operation.valueOf(name[1]);
+                callHost((operation == CallFrame.Operation.INIT
                                 ? new HostCall.Init(true).frame()
                                 : CallFrame.of(operation, UNKNOWN_ID, 0, List.of(1)))
                         .encode());

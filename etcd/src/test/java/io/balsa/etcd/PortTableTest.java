@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.client.ClientConfig;
-import io.balsa.client.hosts.HostCall;
+import io.balsa.client.hosts.CallFrame;
 import io.balsa.client.hosts.RestoreCall;
 import io.balsa.codec.sbe.client.ClusterOperation;
 import io.balsa.etcd.PortTable.Caller;
@@ -100,7 +100,7 @@ final class PortTableTest {
         known.removeAll(PortTable.ANSWERS);
         known.removeAll(Set.of("ChangeCluster", "HostRequest"));
         EnumSet.complementOf(EnumSet.of(ClusterOperation.NULL_VAL)).forEach(each -> known.add("ChangeCluster." + each));
-        EnumSet.allOf(HostCall.Operation.class).forEach(each -> known.add("HostRequest." + each));
+        EnumSet.allOf(CallFrame.Operation.class).forEach(each -> known.add("HostRequest." + each));
         EnumSet.allOf(RestoreCall.Step.class).forEach(each -> known.add("Restore." + each));
 
         assertThat(requests(Port.CLIENT).map(Request::name).filter(name -> !name.startsWith("Command.")))

@@ -1,6 +1,5 @@
 package io.balsa.client.hosts;
 
-import io.balsa.client.hosts.HostCall.Operation;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -26,34 +25,33 @@ public record CallFrame(
         long index,
         List<Integer> ids,
         List<Long> values) {
-    public static CallFrame of(final Operation operation, final int groupId, final int count, final List<Integer> ids) {
-        return new CallFrame(operation, groupId, count, 0, 0, 0, ids, List.of());
+    /** Most groups or rows of one call. This bounds the time that a call takes from the host's loop. */
+    public static final int MAX_COUNT = 512;
+
+    /** The position of a constant is its code. */
+    public enum Operation {
+        LIST,
+        CREATE,
+        JOIN,
+        REMOVE,
+        DISCARD,
+        LEAD,
+        REPLACE,
+        MARK,
+        STANDING,
+        /** Is refused. It keeps the codes of the later operations. */
+        HOSTS,
+        INVENTORY,
+        RECORD,
+        GONE,
+        LED_GROUPS,
+        INIT,
+        CLAIM,
+        ENDED
     }
 
-    /** @throws IllegalArgumentException if this release no longer has the call */
-    public HostCall call() {
-        return switch (operation) {
-            case LIST -> new HostCall.ListReplicas(groupId, count);
-            case CREATE -> new HostCall.Create(groupId, count, ids);
-            case JOIN ->
-                new HostCall.Join(groupId, count, ids, values.isEmpty() ? 0 : values.getFirst(), index, fromId);
-            case REMOVE -> values.isEmpty() ? new HostCall.Remove(groupId, count) : new HostCall.End(groupId, values);
-            case DISCARD -> new HostCall.Discard(groupId, ids);
-            case LEAD -> new HostCall.Lead(groupId, fromId, toId);
-            case REPLACE -> new HostCall.Replace(groupId, fromId, toId, ids);
-            case MARK -> new HostCall.Mark(PlacementMarks.of(values), index);
-            case STANDING -> new HostCall.AskStanding(groupId);
-            case HOSTS -> throw new IllegalArgumentException("the client is too old: operation=HOSTS; upgrade it");
-            case INVENTORY -> new HostCall.ReadRows(groupId, toId, fromId, index, values);
-            case RECORD -> new HostCall.MergeRows(fromId, values);
-            case GONE -> new HostCall.ListGone();
-            case LED_GROUPS -> new HostCall.ListLed(groupId);
-            case INIT -> new HostCall.Init(count != 0);
-            case CLAIM ->
-                new HostCall.Claim(
-                        values.stream().map(HostCall.Claim.Id::decode).toList());
-            case ENDED -> new HostCall.Ended(groupId, index);
-        };
+    public static CallFrame of(final Operation operation, final int groupId, final int count, final List<Integer> ids) {
+        return new CallFrame(operation, groupId, count, 0, 0, 0, ids, List.of());
     }
 
     public byte[] encode() {
@@ -95,7 +93,7 @@ public record CallFrame(
                             .toList());
             if (frame.groupId < 0
                     || frame.count < 0
-                    || frame.count > HostCall.MAX_COUNT
+                    || frame.count > MAX_COUNT
                     || (!frame.values.isEmpty() && frame.values.size() != frame.count)) {
                 throw new IllegalArgumentException(
                         "bad range of groups: first=" + frame.groupId + ", count=" + frame.count);

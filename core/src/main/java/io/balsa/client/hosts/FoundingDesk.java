@@ -31,7 +31,7 @@ public interface FoundingDesk {
     record Status(Stage stage, String reason) {
         public static final Status FOUNDED = new Status(Stage.FOUNDED, "");
 
-        /** Returns the body of the answer to {@link HostCall.Operation#INIT}. */
+        /** Returns the body of the answer to {@link CallFrame.Operation#INIT}. */
         public String encode() {
             return stage + " " + reason;
         }

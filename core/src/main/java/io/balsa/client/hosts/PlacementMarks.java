@@ -41,11 +41,6 @@ public record PlacementMarks(SortedMap<Integer, Integer> counters) {
         return out.array();
     }
 
-    /** @param actingMs for how long the calling host acts; 0 for a client */
-    public HostCall call(final long actingMs) {
-        return new HostCall.Mark(this, actingMs);
-    }
-
     List<Long> packed() {
         return counters.entrySet().stream()
                 .map(mark -> (long) mark.getKey() << Integer.SIZE | Integer.toUnsignedLong(mark.getValue()))

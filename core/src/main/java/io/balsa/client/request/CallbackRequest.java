@@ -1,6 +1,5 @@
 package io.balsa.client.request;
 
-import io.balsa.client.BalsaClient;
 import io.balsa.client.ClientException;
 import io.balsa.client.ReadMode;
 import io.balsa.client.ReplyHandler;
@@ -9,6 +8,7 @@ import io.balsa.monitoring.Callbacks;
 import io.balsa.monitoring.Logs;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
+import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
@@ -19,9 +19,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Ownership: the request keeps its own copy of the bytes.
  */
 public final class CallbackRequest extends Request {
-    private static final System.Logger LOGGER = Logs.named(BalsaClient.class.getName());
+    private static final System.Logger LOGGER = Logs.named("io.balsa.client.BalsaClient");
 
-    private final RequestPool pool;
+    private final Consumer<CallbackRequest> pool;
     private final UnsafeBuffer bytes;
     private @Nullable ReadMode mode;
     private int length;
@@ -33,7 +33,7 @@ public final class CallbackRequest extends Request {
      * @param capacityBytes longest command or query that the request can hold
      * @param pool takes the request back when it can be reused
      */
-    CallbackRequest(final int capacityBytes, final RequestPool pool) {
+    CallbackRequest(final int capacityBytes, final Consumer<CallbackRequest> pool) {
         this.pool = pool;
         bytes = new UnsafeBuffer(new byte[capacityBytes]);
     }
@@ -97,7 +97,7 @@ public final class CallbackRequest extends Request {
 
     @Override
     public void release() {
-        pool.give(this);
+        pool.accept(this);
     }
 
     /** Calls the handler. An exception from the handler must not stop the client, because the client also serves other callers. */

@@ -1,6 +1,5 @@
 package io.balsa.client.request;
 
-import io.balsa.client.BalsaClient.ResponseReader;
 import io.balsa.client.ClientException;
 import io.balsa.client.ReadMode;
 import io.balsa.client.ResponseStatus;
@@ -16,6 +15,12 @@ import org.jspecify.annotations.Nullable;
  * <p>Ownership: the request takes the array over.
  */
 public final class DecodingRequest<T> extends Request {
+    /** Reads an object from a borrowed response, on the client's thread. */
+    @FunctionalInterface
+    public interface ResponseReader<T> {
+        T read(DirectBuffer buffer, int offset, int length);
+    }
+
     private final @Nullable ReadMode mode;
     private final byte[] bytes;
     private final long deadlineNs;

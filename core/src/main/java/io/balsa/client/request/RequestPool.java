@@ -1,6 +1,7 @@
 package io.balsa.client.request;
 
 import java.util.Queue;
+import java.util.function.Consumer;
 import org.agrona.BitUtil;
 import org.agrona.concurrent.ManyToManyConcurrentArrayQueue;
 
@@ -13,6 +14,7 @@ public final class RequestPool {
     private final int leastBytes;
     private final int requestBytes;
     private final Queue<CallbackRequest> free;
+    private final Consumer<CallbackRequest> taker = this::give;
 
     /**
      * Creates an empty pool.
@@ -34,18 +36,18 @@ public final class RequestPool {
     /** Returns a request that can hold a command or query of this length. */
     public CallbackRequest take(final int length) {
         if (length > requestBytes) {
-            return new CallbackRequest(length, this);
+            return new CallbackRequest(length, taker);
         }
         final CallbackRequest used = free.poll();
         if (used != null && used.capacityBytes() >= length) {
             return used;
         }
         return new CallbackRequest(
-                Math.min(requestBytes, Math.max(leastBytes, BitUtil.findNextPositivePowerOfTwo(length))), this);
+                Math.min(requestBytes, Math.max(leastBytes, BitUtil.findNextPositivePowerOfTwo(length))), taker);
     }
 
     /** Takes back a request that is no longer in use. */
-    void give(final CallbackRequest request) {
+    private void give(final CallbackRequest request) {
         if (request.capacityBytes() <= requestBytes) {
             free.offer(request);
         }

@@ -104,7 +104,7 @@ public final class DataDirectory implements AutoCloseable {
             done = true;
             return new DataDirectory(disk, path, config, lock, identity);
         } catch (final IOException e) {
-            throw unusable(path, e);
+            throw DirectoryFiles.unusable(path, e);
         } finally {
             if (!done) {
                 unlock(lock, path);
@@ -118,7 +118,7 @@ public final class DataDirectory implements AutoCloseable {
      * @throws StorageException if the directory is not a data directory, is not fully initialized, is in use or is damaged
      */
     public static DataDirectory openExisting(final Disk disk, final Path path, final LogConfig config) {
-        final StorageIdentity identity = identityOf(disk, path);
+        final StorageIdentity identity = DirectoryFiles.identityOf(disk, path);
         return open(disk, path, identity.clusterId(), identity.nodeId(), identity.incarnation(), config);
     }
 
@@ -136,7 +136,7 @@ public final class DataDirectory implements AutoCloseable {
         }
         try {
             final IdentityFile stored = IdentityFile.read(disk, path);
-            if (stored.complete() && hasTerm(disk, path, stored.identity())) {
+            if (stored.complete() && DirectoryFiles.hasTerm(disk, path, stored.identity())) {
                 final StorageIdentity asked =
                         new StorageIdentity(clusterId, nodeId, stored.identity().incarnation());
                 if (!isSame(asked, stored.identity())) {
@@ -147,7 +147,7 @@ public final class DataDirectory implements AutoCloseable {
                 }
             }
         } catch (final IOException e) {
-            throw unusable(path, e);
+            throw DirectoryFiles.unusable(path, e);
         }
     }
 
@@ -158,11 +158,11 @@ public final class DataDirectory implements AutoCloseable {
         }
         try {
             final IdentityFile stored = IdentityFile.readAny(disk, path);
-            return stored.complete() && (stored.isOfHost() || hasTerm(disk, path, stored.identity()))
+            return stored.complete() && (stored.isOfHost() || DirectoryFiles.hasTerm(disk, path, stored.identity()))
                     ? stored.identity().clusterId()
                     : 0;
         } catch (final IOException e) {
-            throw unusable(path, e);
+            throw DirectoryFiles.unusable(path, e);
         }
     }
 
@@ -206,7 +206,7 @@ public final class DataDirectory implements AutoCloseable {
             }
             new IdentityFile(identity, true, stored.firstMembers(), isWitness).write(disk, path);
         } catch (final IOException e) {
-            throw unusable(path, e);
+            throw DirectoryFiles.unusable(path, e);
         }
     }
 
@@ -218,7 +218,7 @@ public final class DataDirectory implements AutoCloseable {
             }
             return state;
         } catch (final IOException e) {
-            throw unusable(path, e);
+            throw DirectoryFiles.unusable(path, e);
         }
     }
 
@@ -263,37 +263,12 @@ public final class DataDirectory implements AutoCloseable {
         }
     }
 
-    /** Returns the path of the log directory. */
-    static Path logOf(final Path dataDirectory) {
-        return dataDirectory.resolve(LOG_DIRECTORY);
-    }
-
-    /** Returns the identity of the node that owns a directory, without locking the directory. */
-    static StorageIdentity identityOf(final Disk disk, final Path dataDirectory) {
-        final Path file = IdentityFile.pathIn(dataDirectory);
-        try {
-            if (!disk.exists(file)) {
-                refuseLeftovers(disk, dataDirectory, file);
-                throw new StorageException("not the data directory of a node: path=" + dataDirectory + ", expected="
-                        + file + ", found=nothing; specify the directory that holds node.id");
-            }
-            final IdentityFile stored = IdentityFile.read(disk, dataDirectory);
-            if (!stored.complete()) {
-                throw new StorageException("data directory is not fully initialized, and holds no data yet: path="
-                        + dataDirectory + "; start the node to initialize it");
-            }
-            return stored.identity();
-        } catch (final IOException e) {
-            throw unusable(dataDirectory, e);
-        }
-    }
-
     /** Returns whether another directory shares these files through hard links. If so, changes here also change that directory. */
     public boolean isShared() {
         try {
             return disk.hasOtherNames(StateFile.HARD_STATE.pathIn(path));
         } catch (final IOException e) {
-            throw unusable(path, e);
+            throw DirectoryFiles.unusable(path, e);
         }
     }
 
@@ -317,7 +292,7 @@ public final class DataDirectory implements AutoCloseable {
             throw new StorageException("data directory is in use by a running process: path=" + path + ", pid="
                     + e.holder() + "; " + e.advice() + " or name another directory");
         } catch (final IOException e) {
-            throw unusable(path, e);
+            throw DirectoryFiles.unusable(path, e);
         }
     }
 
@@ -335,12 +310,8 @@ public final class DataDirectory implements AutoCloseable {
         try {
             lock.close();
         } catch (final IOException e) {
-            throw unusable(path, e);
+            throw DirectoryFiles.unusable(path, e);
         }
-    }
-
-    static StorageException unusable(final Path path, final IOException e) {
-        return StorageException.of("data directory cannot be used", path, e);
     }
 
     private static StorageIdentity identify(
@@ -362,7 +333,7 @@ public final class DataDirectory implements AutoCloseable {
                 throw another(path, asked, stored.identity());
             }
         } else {
-            refuseLeftovers(disk, path, file);
+            DirectoryFiles.refuseLeftovers(disk, path, file);
         }
         make(disk, path, asked, firstMembers, config);
         return asked;
@@ -401,18 +372,13 @@ public final class DataDirectory implements AutoCloseable {
      */
     private static boolean hasPromised(
             final Disk disk, final Path path, final StorageIdentity identity, final LogConfig config) {
-        return hasTerm(disk, path, identity) || hasEntries(disk, path, identity, config);
-    }
-
-    static boolean hasTerm(final Disk disk, final Path path, final StorageIdentity identity) {
-        return StateFile.HARD_STATE.inspect(disk, path, identity).stream()
-                .anyMatch(slot -> slot == null || slot.term() > 0);
+        return DirectoryFiles.hasTerm(disk, path, identity) || hasEntries(disk, path, identity, config);
     }
 
     /** Returns whether the log of a node has, or had, any entries. */
     private static boolean hasEntries(
             final Disk disk, final Path path, final StorageIdentity identity, final LogConfig config) {
-        try (SegmentedLog log = SegmentedLog.open(disk, logOf(path), identity, config)) {
+        try (SegmentedLog log = SegmentedLog.open(disk, DirectoryFiles.logOf(path), identity, config)) {
             return log.lastIndex() > 0;
         }
     }
@@ -443,15 +409,6 @@ public final class DataDirectory implements AutoCloseable {
 
     private static String text(final int[] nodeIds) {
         return Arrays.stream(nodeIds).mapToObj(Integer::toString).collect(Collectors.joining(","));
-    }
-
-    static void refuseLeftovers(final Disk disk, final Path path, final Path file) {
-        for (final Path leftover :
-                List.of(StateFile.HARD_STATE.pathIn(path), logOf(path), path.resolve(Damage.LOOPS_DIRECTORY))) {
-            if (disk.exists(leftover)) {
-                throw Damage.missing(file, leftover.toString());
-            }
-        }
     }
 
     private static void make(

@@ -28,7 +28,7 @@ public final class DirectoryInspector {
 
     /** Returns the identity of the node that owns a data directory. */
     public static StorageIdentity identityOf(final Disk disk, final Path directory) {
-        return DataDirectory.identityOf(disk, directory);
+        return DirectoryFiles.identityOf(disk, directory);
     }
 
     /** Returns whether a data directory belongs to a witness. A witness stores no commands in its log, and no state in its snapshots. */
@@ -42,7 +42,7 @@ public final class DirectoryInspector {
 
     /** Returns the origin (the identity) of the log, as stored in a data directory, or {@link Origin#NONE}. */
     public static Origin originOf(final Disk disk, final Path directory) {
-        return OriginMark.read(disk, directory, DataDirectory.identityOf(disk, directory))
+        return OriginMark.read(disk, directory, DirectoryFiles.identityOf(disk, directory))
                 .origin();
     }
 
@@ -50,7 +50,7 @@ public final class DirectoryInspector {
     public static long othersIndex(final Disk disk, final Path directory) {
         try {
             return PeerIndexFile.highestIndex(
-                    disk, PeerIndexFile.pathIn(directory), DataDirectory.identityOf(disk, directory));
+                    disk, PeerIndexFile.pathIn(directory), DirectoryFiles.identityOf(disk, directory));
         } catch (final IOException e) {
             throw StorageException.of(
                     "the file with the log indexes of the other members cannot be read", directory, e);
@@ -68,7 +68,7 @@ public final class DirectoryInspector {
             final Path directory,
             final Supplier<NewestSnapshot> newestSnapshot,
             final LongConsumer progress) {
-        final StorageIdentity identity = DataDirectory.identityOf(disk, directory);
+        final StorageIdentity identity = DirectoryFiles.identityOf(disk, directory);
         final List<@Nullable HardStateSlot> slots = new ArrayList<>();
         String hardStateDamage = null;
         try {
@@ -101,7 +101,7 @@ public final class DirectoryInspector {
                 mustCatchUpTo,
                 catchUpDamage,
                 otherDamage,
-                LogInspector.inspect(disk, DataDirectory.logOf(directory), identity, newestSnapshot, progress));
+                LogInspector.inspect(disk, DirectoryFiles.logOf(directory), identity, newestSnapshot, progress));
     }
 
     /**
@@ -110,7 +110,7 @@ public final class DirectoryInspector {
      */
     public static LogInspection inspectBehind(final Disk disk, final Path directory, final NewestSnapshot snapshot) {
         return LogInspector.inspectBehind(
-                snapshot, disk, DataDirectory.logOf(directory), DataDirectory.identityOf(disk, directory));
+                snapshot, disk, DirectoryFiles.logOf(directory), DirectoryFiles.identityOf(disk, directory));
     }
 
     /** Returns the highest index that the node with this damaged log may have acknowledged. */

@@ -55,7 +55,7 @@ public final class HostDirectory implements AutoCloseable {
             return new HostDirectory(grown, lock);
         } catch (final IOException e) {
             CloseHelper.quietClose(lock);
-            throw DataDirectory.unusable(asked.path(), e);
+            throw DirectoryFiles.unusable(asked.path(), e);
         } catch (final RuntimeException | Error e) {
             CloseHelper.quietClose(lock);
             throw e;
@@ -67,7 +67,7 @@ public final class HostDirectory implements AutoCloseable {
         final Disk disk = asked.disk();
         final Path path = asked.path();
         if (!disk.exists(IdentityFile.pathIn(path))) {
-            DataDirectory.refuseLeftovers(disk, path, IdentityFile.pathIn(path));
+            DirectoryFiles.refuseLeftovers(disk, path, IdentityFile.pathIn(path));
         } else if (IdentityFile.readAny(disk, path).complete()) {
             final HostLayout found = HostLayout.read(disk, path);
             if (!DataDirectory.isSame(asked.identity(), found.identity())) {

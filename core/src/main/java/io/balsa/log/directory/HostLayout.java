@@ -50,7 +50,7 @@ public record HostLayout(Disk disk, Path path, StorageIdentity identity, boolean
         try {
             return IdentityFile.readAny(disk, path);
         } catch (final IOException e) {
-            throw DataDirectory.unusable(path, e);
+            throw DirectoryFiles.unusable(path, e);
         }
     }
 
@@ -64,7 +64,7 @@ public record HostLayout(Disk disk, Path path, StorageIdentity identity, boolean
     }
 
     public Path logOf(final int loop) {
-        return DataDirectory.logOf(path.resolve(Damage.LOOPS_DIRECTORY).resolve(Integer.toString(loop)));
+        return DirectoryFiles.logOf(path.resolve(Damage.LOOPS_DIRECTORY).resolve(Integer.toString(loop)));
     }
 
     /** Returns the identity in the files of a log. It differs by loop, so that recovery rejects a segment of another loop. */
@@ -109,7 +109,7 @@ public record HostLayout(Disk disk, Path path, StorageIdentity identity, boolean
             try {
                 Folders.delete(disk, repairMark());
             } catch (final IOException e) {
-                throw DataDirectory.unusable(path, e);
+                throw DirectoryFiles.unusable(path, e);
             }
         }
     }
@@ -147,7 +147,7 @@ public record HostLayout(Disk disk, Path path, StorageIdentity identity, boolean
         }
         disk.syncDirectory(group);
         for (final Path old : List.of(
-                DataDirectory.logOf(path),
+                DirectoryFiles.logOf(path),
                 OriginMark.pathIn(path),
                 PeerIndexFile.pathIn(path),
                 StateFile.CATCH_UP.pathIn(path),

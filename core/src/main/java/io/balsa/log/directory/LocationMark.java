@@ -73,7 +73,7 @@ public record LocationMark(String self, boolean isLocal, List<String> members, S
             final IdentityFile stored = IdentityFile.readAny(disk, dataDirectory);
             return stored.isOfHost()
                     ? disk.exists(dataDirectory.resolve("inventory"))
-                    : stored.complete() && DataDirectory.hasTerm(disk, dataDirectory, stored.identity());
+                    : stored.complete() && DirectoryFiles.hasTerm(disk, dataDirectory, stored.identity());
         } catch (final IOException e) {
             // The start reports a directory that cannot be read.
             return false;

@@ -73,7 +73,7 @@ public final class LogInspector {
 
     /** Inspects the log of a data directory. If the manifest is lost, this method assumes that there is no snapshot. */
     public static LogInspection inspect(final Disk disk, final Path dataDirectory) {
-        return inspect(disk, DataDirectory.logOf(dataDirectory), DataDirectory.identityOf(disk, dataDirectory));
+        return inspect(disk, DirectoryFiles.logOf(dataDirectory), DirectoryFiles.identityOf(disk, dataDirectory));
     }
 
     public static LogInspection inspect(final Disk disk, final Path directory, final StorageIdentity identity) {
@@ -126,9 +126,9 @@ public final class LogInspector {
             final Path dataDirectory,
             final long fromIndex,
             final Supplier<NewestSnapshot> newestSnapshot) {
-        final Path directory = DataDirectory.logOf(dataDirectory);
+        final Path directory = DirectoryFiles.logOf(dataDirectory);
         final LogInspector inspector =
-                new LogInspector(disk, directory, DataDirectory.identityOf(disk, dataDirectory), bytes -> {});
+                new LogInspector(disk, directory, DirectoryFiles.identityOf(disk, dataDirectory), bytes -> {});
         try {
             inspector.readManifest();
             if (inspector.manifestDamage != null) {

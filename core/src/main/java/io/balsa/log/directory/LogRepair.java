@@ -91,7 +91,7 @@ public final class LogRepair {
         this.identity = identity;
         this.config = config;
         this.snapshot = snapshot;
-        directory = DataDirectory.logOf(root);
+        directory = DirectoryFiles.logOf(root);
     }
 
     /** Returns the result that {@link #run} would have; changes nothing. */

@@ -38,9 +38,9 @@ public final class LogSalvage implements EntryConsumer {
      * @param progress called after each read, with the number of bytes of that read
      */
     public static List<EntryRun> runsOf(final Disk disk, final Path dataDirectory, final LongConsumer progress) {
-        final StorageIdentity identity = DataDirectory.identityOf(disk, dataDirectory);
+        final StorageIdentity identity = DirectoryFiles.identityOf(disk, dataDirectory);
         final List<EntryRun> runs = new ArrayList<>();
-        for (final Path file : segmentsIn(disk, DataDirectory.logOf(dataDirectory))) {
+        for (final Path file : segmentsIn(disk, DirectoryFiles.logOf(dataDirectory))) {
             final LogSalvage salvage = new LogSalvage(file);
             progress.accept(SalvageScan.scan(disk, file, record -> salvage.onHeader(record, identity), salvage));
             runs.addAll(salvage.runs);

@@ -100,7 +100,7 @@ public final class StrayData {
     /** Checks the data directory of a node or host before it is opened. A node counts as new until its first election. */
     public static void refuseIfNew(final Disk disk, final Path directory) {
         if (!disk.exists(IdentityFile.pathIn(directory))) {
-            DataDirectory.refuseLeftovers(disk, directory, IdentityFile.pathIn(directory));
+            DirectoryFiles.refuseLeftovers(disk, directory, IdentityFile.pathIn(directory));
             refuse(disk, directory);
         } else if (isUnusedWithOtherFiles(disk, directory)) {
             new StrayData(disk, directory, true).lookInside();
@@ -111,7 +111,7 @@ public final class StrayData {
         try {
             return disk.exists(StateFile.HARD_STATE.pathIn(directory))
                     && !disk.list(directory).stream().map(StrayData::nameOf).allMatch(StrayData::isOwn)
-                    && !DataDirectory.hasTerm(
+                    && !DirectoryFiles.hasTerm(
                             disk, directory, IdentityFile.read(disk, directory).identity());
         } catch (final IOException | StorageException e) {
             // Opening the directory reports or repairs this.

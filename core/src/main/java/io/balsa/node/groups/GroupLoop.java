@@ -201,7 +201,7 @@ final class GroupLoop implements Chores, Executor {
         builder.peerIndexes().storeAtOnce();
         builder.watchMove(group.move);
         final ReplicaSplits splits = builder.allowSplits(links, children, split);
-        final Replica replica = builder.start(AnnouncementHandler.NONE);
+        final Replica replica = Replica.start(builder, AnnouncementHandler.NONE);
         replicas.add(slot, replica);
         group.published.share(fitness);
         group.published.useSync(log.sync());

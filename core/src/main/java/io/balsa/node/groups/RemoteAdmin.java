@@ -55,8 +55,8 @@ final class RemoteAdmin implements HostDesk {
     private static final Answer BUSY =
             Answer.of(ResponseStatus.CHANGE_DELAYED, "another change of the group is running");
 
-    private static final Set<HostCall.Operation> OPEN_TO_ALL =
-            Set.of(HostCall.Operation.LIST, HostCall.Operation.INVENTORY, HostCall.Operation.GONE);
+    private static final Set<CallFrame.Operation> OPEN_TO_ALL =
+            Set.of(CallFrame.Operation.LIST, CallFrame.Operation.INVENTORY, CallFrame.Operation.GONE);
 
     /** The caller has reached the members, but this host may still have to connect to one that has just started. */
     private static final int CREATE_WAITS = 3;
@@ -173,14 +173,14 @@ final class RemoteAdmin implements HostDesk {
         }
         final CallFrame call = restore == null ? CallFrame.decode(bytes) : null;
         // A creation takes nothing away, so it needs only the right to change the members of a group.
-        final Scope scope = call != null && call.operation() == HostCall.Operation.CREATE ? Scope.GROUP : Scope.HOST;
+        final Scope scope = call != null && call.operation() == CallFrame.Operation.CREATE ? Scope.GROUP : Scope.HOST;
         if (call == null || !(OPEN_TO_ALL.contains(call.operation()) || rule.allows(scope, caller, Login.NO_USERS))) {
             return CompletableFuture.completedFuture(Answer.of(
                     ResponseStatus.CHANGE_REFUSED,
                     "the groups of host " + config.nodeId() + " are not changed, because "
                             + rule.refusal(caller, Login.NO_USERS)));
         }
-        return obey(call.call(), maxBytes, process::cpuNs);
+        return obey(HostCall.of(call), maxBytes, process::cpuNs);
     }
 
     /** Carries out a call without checking the caller. */
@@ -233,7 +233,7 @@ final class RemoteAdmin implements HostDesk {
     }
 
     private Answer list(final HostCall.ListReplicas call, final int maxBytes, final long cpuNs) {
-        if (call.groupId() == 0 && call.count() == HostCall.MAX_COUNT) {
+        if (call.groupId() == 0 && call.count() == CallFrame.MAX_COUNT) {
             room.measure();
         }
         final List<ReplicaReport> replicas = groups.from(call.groupId())

@@ -1,5 +1,6 @@
 package io.balsa.node.lifecycle;
 
+import io.balsa.client.hosts.CallFrame;
 import io.balsa.client.hosts.HostCall;
 import io.balsa.client.hosts.Inventory;
 import io.balsa.consensus.FoundingProof.Verdict;
@@ -148,7 +149,7 @@ public final class IdClaims {
 
     private void askAll() {
         final List<Question> batch = new ArrayList<>();
-        while (batch.size() < HostCall.MAX_COUNT && !questions.isEmpty()) {
+        while (batch.size() < CallFrame.MAX_COUNT && !questions.isEmpty()) {
             batch.add(questions.remove());
         }
         final Map<Integer, Reply> replies = new TreeMap<>();

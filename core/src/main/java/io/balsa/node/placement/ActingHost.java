@@ -3,6 +3,7 @@ package io.balsa.node.placement;
 import io.balsa.client.HostStatus;
 import io.balsa.client.HostSurvey;
 import io.balsa.client.ReplicaReport;
+import io.balsa.client.hosts.CallFrame;
 import io.balsa.client.hosts.HostCall;
 import io.balsa.client.hosts.HostPage;
 import io.balsa.client.hosts.Inventory;
@@ -169,7 +170,7 @@ final class ActingHost {
     /** The renewal comes after the next survey of a small cluster, and before a host that has just started tries to act. */
     private HostCall nextClaim() {
         claimLooksLeft = leastElections * PlacementConfig.LOOKS_PER_ELECTION * 3 / 2;
-        return marks.get().call((CLAIM_SURVEYS * leastElections + PeerCalls.TIMEOUT_ELECTIONS) * electionMs);
+        return new HostCall.Mark(marks.get(), (CLAIM_SURVEYS * leastElections + PeerCalls.TIMEOUT_ELECTIONS) * electionMs);
     }
 
     private CompletableFuture<Void> claim(final int hostId, final HostCall claim) {
@@ -180,7 +181,7 @@ final class ActingHost {
 
     private CompletableFuture<HostStatus> list(
             final int hostId, final int firstId, final List<ReplicaReport> replicas) {
-        return calls.call(hostId, new HostCall.ListReplicas(firstId, HostCall.MAX_COUNT))
+        return calls.call(hostId, new HostCall.ListReplicas(firstId, CallFrame.MAX_COUNT))
                 .thenCompose(body -> {
                     final HostStatus page = HostPage.decode("", body);
                     replicas.addAll(page.replicas());

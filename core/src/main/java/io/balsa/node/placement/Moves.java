@@ -1,7 +1,7 @@
 package io.balsa.node.placement;
 
 import io.balsa.client.hosts.BalanceStep;
-import io.balsa.client.hosts.HostCall;
+import io.balsa.client.hosts.CallFrame;
 import io.balsa.client.hosts.Targets;
 import io.balsa.node.placement.PlacementPolicy.Decision;
 import java.util.ArrayDeque;
@@ -121,7 +121,7 @@ final class Moves {
         if (error != null) {
             failed.add(step.call().groupId());
             lastFailure = step + ": " + PeerCalls.reasonOf(error);
-        } else if (step.isMove() && step.call().operation() == HostCall.Operation.LEAD) {
+        } else if (step.isMove() && step.call().operation() == CallFrame.Operation.LEAD) {
             movedLeaders++;
         } else if (step.isMove()) {
             movedVoters++;

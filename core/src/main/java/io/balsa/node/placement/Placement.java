@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: the first loop.
  */
 public final class Placement {
-    static final System.Logger LOGGER = Logs.named("io.balsa.node");
+    private static final System.Logger LOGGER = Logs.named("io.balsa.node");
 
     /** What placement uses of its host. */
     public interface Surroundings {

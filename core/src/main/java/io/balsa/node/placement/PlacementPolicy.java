@@ -4,9 +4,9 @@ import io.balsa.client.HostStatus;
 import io.balsa.client.HostSurvey;
 import io.balsa.client.hosts.BalancePlan;
 import io.balsa.client.hosts.BalanceStep;
+import io.balsa.client.hosts.CallFrame;
 import io.balsa.client.hosts.Faults;
 import io.balsa.client.hosts.GroupWeights;
-import io.balsa.client.hosts.HostCall;
 import io.balsa.client.hosts.Inventory;
 import io.balsa.client.hosts.Leftovers;
 import io.balsa.client.hosts.PlacementMarks;
@@ -89,7 +89,7 @@ final class PlacementPolicy {
         // A deletion that a host keeps refusing must not hold up the spreading.
         if (repairs.stream()
                 .flatMap(List::stream)
-                .anyMatch(step -> step.call().operation() != HostCall.Operation.DISCARD)) {
+                .anyMatch(step -> step.call().operation() != CallFrame.Operation.DISCARD)) {
             return round.decision(repairs, Aim.REPAIR, state, repair);
         }
         final List<Integer> remembered = round.leaving.stream()

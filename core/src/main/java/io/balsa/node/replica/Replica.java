@@ -9,6 +9,7 @@ import io.balsa.node.events.NodeEvents;
 import io.balsa.node.replica.leadership.GracefulStop;
 import io.balsa.node.replica.leadership.LeadershipNotice;
 import io.balsa.node.replica.members.AdminRequests;
+import io.balsa.node.replica.peers.AnnouncementHandler;
 import io.balsa.node.replica.peers.Features;
 import io.balsa.node.replica.peers.PeerReports;
 import io.balsa.node.replica.requests.ClientRequests;
@@ -67,7 +68,7 @@ public final class Replica {
     private int turnWork;
     private long sleepTicks;
 
-    Replica(final ReplicaBuilder built) {
+    private Replica(final ReplicaBuilder built) {
         groupId = built.seat.groupId();
         schedule = built.seat.schedule();
         stageTimes = built.seat.stageTimes();
@@ -88,6 +89,12 @@ public final class Replica {
         features = built.features;
         reports = built.reports;
         counters = built.counters;
+    }
+
+    /** Returns a replica, which from now on gets the messages of its peers. */
+    public static Replica start(final ReplicaBuilder builder, final AnnouncementHandler announcements) {
+        builder.start(announcements);
+        return new Replica(builder);
     }
 
     // ---- Inputs

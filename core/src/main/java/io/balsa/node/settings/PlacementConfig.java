@@ -10,7 +10,7 @@ import java.nio.file.Path;
  * @param moves how many replicas may move at a time
  */
 public record PlacementConfig(int nodeId, Path dataDirectory, long electionMs, long replaceMs, int moves) {
-    /** How often a host looks at the others in one election timeout. */
+    /** A <em>look</em> is the tick of placement. */
     public static final int LOOKS_PER_ELECTION = 4;
 
     /** Returns the time between two looks. */

@@ -312,9 +312,9 @@ class BalancePlanTest {
 
         /** Returns false if a host would refuse the call. */
         boolean apply(final int host, final HostCall call) {
-            if (call.operation() == HostCall.Operation.JOIN) {
+            if (call.operation() == CallFrame.Operation.JOIN) {
                 replicas.add(host);
-            } else if (call.operation() == HostCall.Operation.DISCARD) {
+            } else if (call.operation() == CallFrame.Operation.DISCARD) {
                 return !voters.contains(host) && replicas.remove(host);
             } else if (host == leaderId && call instanceof HostCall.Lead lead && voters.contains(lead.toId())) {
                 leaderId = lead.toId();

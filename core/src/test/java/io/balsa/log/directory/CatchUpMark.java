@@ -13,7 +13,7 @@ public final class CatchUpMark {
     public static boolean isSet(final Path dataDirectory) {
         final Disk disk = new FileDisk();
         return StateFile.CATCH_UP
-                        .read(disk, dataDirectory, DataDirectory.identityOf(disk, dataDirectory))
+                        .read(disk, dataDirectory, DirectoryFiles.identityOf(disk, dataDirectory))
                         .value()
                 > 0;
     }

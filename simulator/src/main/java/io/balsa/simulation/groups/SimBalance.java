@@ -4,6 +4,7 @@ import io.balsa.client.HostStatus;
 import io.balsa.client.HostSurvey;
 import io.balsa.client.hosts.BalancePlan;
 import io.balsa.client.hosts.BalanceStep;
+import io.balsa.client.hosts.CallFrame;
 import io.balsa.client.hosts.HostCall;
 import io.balsa.client.hosts.HostPage;
 import io.balsa.simulation.SimRandom;
@@ -36,7 +37,7 @@ final class SimBalance {
 
     /** @param leaving the hosts to drain */
     void start(final Set<Integer> leaving) {
-        final HostCall list = new HostCall.ListReplicas(0, HostCall.MAX_COUNT);
+        final HostCall list = new HostCall.ListReplicas(0, CallFrame.MAX_COUNT);
         final List<HostStatus> hosts = cluster.machines().stream()
                 .flatMap(machine -> Stream.ofNullable(machine.host()))
                 .map(host -> HostPage.decode("", host.ask(list).join().body()))
@@ -64,7 +65,7 @@ final class SimBalance {
                 .call(step.call())
                 .thenAccept(isDone -> {
                     if (isDone) {
-                        if (step.call().operation() == HostCall.Operation.REPLACE) {
+                        if (step.call().operation() == CallFrame.Operation.REPLACE) {
                             cluster.effects().on(Effect.VOTER_BALANCED);
                         }
                         proceed(next);

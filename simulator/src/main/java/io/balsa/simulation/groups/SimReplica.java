@@ -3,6 +3,7 @@ package io.balsa.simulation.groups;
 import static io.balsa.simulation.SimViolation.require;
 
 import io.balsa.client.ResponseStatus;
+import io.balsa.client.hosts.CallFrame;
 import io.balsa.client.hosts.HostCall;
 import io.balsa.consensus.RaftStatus;
 import io.balsa.node.RaftGroup;
@@ -193,15 +194,15 @@ final class SimReplica {
         if (host == null) {
             return CompletableFuture.completedFuture(false);
         }
-        final boolean discards = call.operation() == HostCall.Operation.DISCARD;
+        final boolean discards = call.operation() == CallFrame.Operation.DISCARD;
         mayHaveLostEntries |= discards;
         wasEverRemoved |= discards;
-        if (!isDissolved && (discards || call.operation() == HostCall.Operation.JOIN)) {
+        if (!isDissolved && (discards || call.operation() == CallFrame.Operation.JOIN)) {
             cancelPromise();
         }
         return host.ask(call).thenApply(answer -> {
             final boolean isDone = answer.status() == ResponseStatus.OK;
-            promise = isDone && call.operation() == HostCall.Operation.REMOVE ? Promise.ABSENT : promise;
+            promise = isDone && call.operation() == CallFrame.Operation.REMOVE ? Promise.ABSENT : promise;
             return isDone;
         });
     }

@@ -4,6 +4,7 @@ import io.balsa.client.HostStatus;
 import io.balsa.client.HostSurvey;
 import io.balsa.client.PlacementReport;
 import io.balsa.client.ReplicaReport;
+import io.balsa.client.hosts.HostCall;
 import io.balsa.client.hosts.PlacementMarks;
 import io.balsa.codec.sbe.peer.HeartbeatDecoder;
 import io.balsa.codec.sbe.peer.PlacementCallDecoder;
@@ -218,7 +219,7 @@ public final class FleetRun {
 
     private void mark(final int hostId, final int key, final boolean isSet) {
         marks = marks.with(key, isSet);
-        cluster.ask(hostId, marks.call(0));
+        cluster.ask(hostId, new HostCall.Mark(marks, 0));
         cluster.awaitCalls();
     }
 

@@ -8,6 +8,7 @@ import io.balsa.client.ReplicaReport;
 import io.balsa.client.ResponseStatus;
 import io.balsa.client.SteppedClients;
 import io.balsa.client.SteppedClients.SteppedGroups;
+import io.balsa.client.hosts.CallFrame;
 import io.balsa.client.hosts.HostCall;
 import io.balsa.client.hosts.HostPage;
 import io.balsa.codec.sbe.peer.MessageHeaderDecoder;
@@ -387,7 +388,7 @@ final class ScaleCluster {
     HostSurvey survey() {
         return new HostSurvey(
                 hosts.values().stream()
-                        .map(host -> list(host, HostCall.MAX_COUNT))
+                        .map(host -> list(host, CallFrame.MAX_COUNT))
                         .toList(),
                 List.of());
     }

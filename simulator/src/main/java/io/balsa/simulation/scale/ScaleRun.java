@@ -1,7 +1,7 @@
 package io.balsa.simulation.scale;
 
 import io.balsa.client.hosts.BalancePlan;
-import io.balsa.client.hosts.HostCall.Operation;
+import io.balsa.client.hosts.CallFrame.Operation;
 import io.balsa.codec.sbe.peer.AnnouncementDecoder;
 import io.balsa.codec.sbe.peer.HostBeatDecoder;
 import io.balsa.codec.sbe.peer.MessageListDecoder;

@@ -17,11 +17,20 @@ import org.agrona.concurrent.UnsafeBuffer;
  * <p>Threading: one thread. Errors: {@link OutOfMemoryError} when there is no memory for a new chunk.
  */
 public final class FramePool {
+    /** Has pages in the frames. */
+    interface Owner {
+        /** Moves a page into a new frame. */
+        void move(int pageId);
+    }
+
+    /** In place of a page id, for a frame that no page uses. */
+    static final int UNOWNED = 0;
+
     /** Length of a chunk: the number of bytes in one allocation from the operating system. */
     public static final int CHUNK_LENGTH = 1 << 20;
 
     private static final int LARGE = PageLayout.PAGE_LENGTH;
-    private static final int SMALL = ValueChain.PAGE_LENGTH;
+    static final int SMALL = 4 * 1024;
     private static final int QUARTERS = LARGE / SMALL;
     private static final int ALL_QUARTERS = (1 << QUARTERS) - 1;
     /** In the state of a block: the block is in {@link #partlyFree}. */
@@ -69,7 +78,7 @@ public final class FramePool {
 
     void release(final int frame, final int length) {
         usedBytes -= length;
-        owners.setInt(frame, PageArena.NO_PAGE);
+        owners.setInt(frame, UNOWNED);
         final int block = frame / QUARTERS;
         final int state = states.getInt(block) | (length == LARGE ? ALL_QUARTERS : 1 << (frame % QUARTERS));
         if ((state & ALL_QUARTERS) == ALL_QUARTERS) {
@@ -113,7 +122,7 @@ public final class FramePool {
     }
 
     /** Frees the last chunks, or joins fragments into free blocks. No snapshot may use a frame. */
-    void shrink(final PageArena large, final PageArena small) {
+    void shrink(final Owner large, final Owner small) {
         final int count = (int) Math.min(CHUNKS_PER_STEP, spareChunks(freeBytes()));
         if (count == 0) {
             joinFragments(small);
@@ -139,7 +148,7 @@ public final class FramePool {
         }
     }
 
-    private void joinFragments(final PageArena small) {
+    private void joinFragments(final Owner small) {
         for (int i = 0; i < CHUNKS_PER_STEP * BLOCKS_PER_CHUNK && fragmentBytes() > 2 * LARGE; i++) {
             final int block = partlyFree.popInt();
             final int state = states.getInt(block);
@@ -154,11 +163,11 @@ public final class FramePool {
     }
 
     /** Moves all pages out of a block that is in no list. */
-    private void vacate(final int block, final PageArena arena) {
+    private void vacate(final int block, final Owner arena) {
         final long oldUsedBytes = usedBytes;
         for (int frame = block * QUARTERS; frame < (block + 1) * QUARTERS; frame++) {
-            if (owners.getInt(frame) != PageArena.NO_PAGE) {
-                arena.move(owners.setInt(frame, PageArena.NO_PAGE));
+            if (owners.getInt(frame) != UNOWNED) {
+                arena.move(owners.setInt(frame, UNOWNED));
             }
         }
         usedBytes = oldUsedBytes;
@@ -211,7 +220,7 @@ public final class FramePool {
             blocks.add(new UnsafeBuffer(chunk.buffer(), offset, LARGE));
             quarters.add(NEVER_SPLIT);
             for (int i = 0; i < QUARTERS; i++) {
-                owners.addInt(PageArena.NO_PAGE);
+                owners.addInt(UNOWNED);
             }
             states.addInt(0);
         }

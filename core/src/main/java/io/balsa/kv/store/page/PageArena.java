@@ -15,9 +15,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: one thread; another one may read {@link FrozenPages}. Ownership: the memory returned by {@link #page} is borrowed until the
  * page is freed or made writable. Errors: {@link OutOfMemoryError} when there is no memory for a new chunk.
  */
-public final class PageArena {
+public final class PageArena implements FramePool.Owner {
     /** Means "no page"; never used as the number of a page. */
-    public static final int NO_PAGE = 0;
+    public static final int NO_PAGE = FramePool.UNOWNED;
 
     private static final int FIRST_PAGE = NO_PAGE + 1;
 
@@ -120,7 +120,8 @@ public final class PageArena {
     }
 
     /** Copies a page into a new frame. The old frame is not released. */
-    void move(final int id) {
+    @Override
+    public void move(final int id) {
         final UnsafeBuffer old = table.page(id);
         takeFrame(id);
         table.page(id).putBytes(0, old, 0, pageLength);

@@ -24,7 +24,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 public final class ValueChain {
     /** Length of a page in bytes. Pages are small, because the last page of a value is half empty on average. */
-    public static final int PAGE_LENGTH = 4 * 1024;
+    public static final int PAGE_LENGTH = FramePool.SMALL;
     /** Number of value bytes in a page, a multiple of eight. */
     public static final int DATA_LENGTH = PAGE_LENGTH - 8;
 
