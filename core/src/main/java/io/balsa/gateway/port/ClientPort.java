@@ -128,13 +128,6 @@ public interface ClientPort extends AutoCloseable {
     }
 
     /**
-     * Also sends the answers from the ring of another loop.
-     *
-     * @hidden only the host uses it
-     */
-    default void addReplies(final EgressRing replies) {}
-
-    /**
      * Sets the receiver of the requests for the host itself.
      *
      * @hidden only the host uses it

@@ -16,7 +16,6 @@ public final class GatewayCounters {
     private final AtomicLong timeouts = new AtomicLong();
     private final AtomicLong backPressure = new AtomicLong();
     private final AtomicLong commands = new AtomicLong();
-    private final AtomicLong queries = new AtomicLong();
     private final AtomicLong replies = new AtomicLong();
 
     /** Creates counters with value 0, for a {@link ClientPort}. */
@@ -65,11 +64,6 @@ public final class GatewayCounters {
         return commands.get();
     }
 
-    /** Returns the number of queries put on the ingress ring. */
-    public long queries() {
-        return queries.get();
-    }
-
     /** Returns how many replies were passed to a connection. Replies to both commands and queries count. */
     public long replies() {
         return replies.get();
@@ -113,11 +107,6 @@ public final class GatewayCounters {
     /** Counts a command put on the ingress ring. */
     public void onCommand() {
         increment(commands);
-    }
-
-    /** Counts a query put on the ingress ring. */
-    public void onQuery() {
-        increment(queries);
     }
 
     /** Counts a reply passed to a connection. */
