@@ -5,9 +5,9 @@
  *
  * <pre>
  *   1  bytes from a socket        gateway/ClientGateway.doWork
- *   2  request on the ring        gateway/RequestDispatcher -> client/IngressRing.offerCommand
+ *   2  request on the ring        gateway/RequestDispatcher -> gateway/ring/IngressRing.offerCommand
  *   3  duty cycle takes a batch   node/host/DutyCycle.doWork -> Replicas.drain -> Replica.submit -> ClientRequests
- *      on a host with groups      the request first moves from the ring to the queue of its group: node/host/RequestQueues
+ *      on a host with groups      the request first moves from the ring to the queue of its group: node/groups/RequestQueues
  *   4  index and term assigned    consensus/Raft.propose -> Leader
  *   5  entry into the buffer      log/LogStore.append -> AppendBuffer
  *   6  effects leave the core     consensus/Raft.drain -> node/replica/OutputRouter
@@ -16,7 +16,7 @@
  *   7  follower side              node/replica/peers/PeerDispatcher -> Raft.onAppendRequest -> LogStore.append -> sync -> answer
  *   8  quorum, commit index       Leader -> ProgressTracker -> JointQuorum
  *   9  apply                      apply/ApplyAgent -> StateMachine.apply
- *   10 response                   client/EgressRing -> gateway/ReplyRouter -> ReplyWriter
+ *   10 response                   gateway/ring/EgressRing -> gateway/ReplyRouter -> ReplyWriter
  * </pre>
  *
  * <p>{@link io.balsa.node.CommandStage} names the points between these steps on the leader. A node can record when a command reaches each

@@ -144,7 +144,7 @@
  *
  * <h2>Monitoring</h2>
  *
- * <p>{@code NodeMetrics} lists all metrics of a node. Other threads read the metrics, and never delay the node. With
+ * <p>{@code SoleMetrics} and {@code NodeMetrics} list the metrics of a node. Other threads read the metrics, and never delay the node. With
  * {@link io.balsa.node.NodeSetting#MONITORING_PORT}, the node offers them on an HTTP port, together with health checks ({@code NodePages}).
  * {@code ProgressTimes} measures how long entries wait to be committed and applied. {@code StateAge} measures how old the node's state is.
  * {@code FlightEvents} writes elections, stalls and snapshots to the JDK's Flight Recorder.

@@ -74,7 +74,7 @@ class ReadmeTest {
     /** The page writes a package and a colon, and then classes of exactly this package. */
     @Test
     void shouldNameThePackageOfEachClassInTheArchitecture() throws IOException {
-        final List<Path> sources = Checkout.sourceFolders("consensus", "core", "etcd", "ranges");
+        final List<Path> sources = Checkout.sourceFolders("consensus", "core", "etcd", "ranges", "testkit");
         final Pattern name = Pattern.compile("(module )?`([a-z.]+)`:|`([A-Z]\\w+)(?:\\.(\\w+))?`");
         for (final String line : Files.readAllLines(ROOT.resolve("docs/architecture.md"))) {
             final Matcher names = name.matcher(line);
