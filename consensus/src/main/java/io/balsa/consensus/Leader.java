@@ -177,7 +177,8 @@ final class Leader {
         if (state.lastIndex() - state.releasedIndex() + entryCount > config.maxUncommittedEntries()) {
             return true;
         }
-        final long countedBytes = bytes > 0 && config.maxUncommittedBytes() != Long.MAX_VALUE ? state.uncommittedBytes() : 0;
+        final long countedBytes =
+                bytes > 0 && config.maxUncommittedBytes() != Long.MAX_VALUE ? state.uncommittedBytes() : 0;
         return countedBytes > 0 && bytes > config.maxUncommittedBytes() - countedBytes;
     }
 

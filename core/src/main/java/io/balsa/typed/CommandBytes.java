@@ -49,7 +49,8 @@ final class CommandBytes {
             throw new CommandRejectedException(RejectionText.ofVersion(version, entry.version()));
         }
         try {
-            return codecs.commands().decodeFrom(entry.buffer(), entry.offset() + HEAD_LENGTH, entry.length() - HEAD_LENGTH);
+            return codecs.commands()
+                    .decodeFrom(entry.buffer(), entry.offset() + HEAD_LENGTH, entry.length() - HEAD_LENGTH);
         } catch (final Exception e) {
             // Catch checked exceptions, too. A codec that is written in Kotlin, for example, can throw them.
             warn(entry.index(), e);

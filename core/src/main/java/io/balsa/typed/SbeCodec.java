@@ -58,23 +58,25 @@ public final class SbeCodec<T> implements Codec<T> {
      * @param decode returns an object with the fields
      * @throws IllegalStateException if the bounds checks of Agrona are turned off
      */
-    public <M extends T, E extends MessageEncoderFlyweight, D extends MessageDecoderFlyweight> SbeCodec<T> withFlyweights(
-            final Class<M> type,
-            final Supplier<E> newEncoder,
-            final BiConsumer<E, M> encode,
-            final Supplier<D> newDecoder,
-            final Function<D, M> decode) {
+    public <M extends T, E extends MessageEncoderFlyweight, D extends MessageDecoderFlyweight>
+            SbeCodec<T> withFlyweights(
+                    final Class<M> type,
+                    final Supplier<E> newEncoder,
+                    final BiConsumer<E, M> encode,
+                    final Supplier<D> newDecoder,
+                    final Function<D, M> decode) {
         return plus(new SbeFlyweights<>(schemaId, type, newEncoder, encode, newDecoder, decode));
     }
 
     /** Like the other {@code withFlyweights}, for a {@code decode} that fills a new object, as the generated {@code decodeWith} does. */
-    public <M extends T, E extends MessageEncoderFlyweight, D extends MessageDecoderFlyweight> SbeCodec<T> withFlyweights(
-            final Class<M> type,
-            final Supplier<E> newEncoder,
-            final BiConsumer<E, M> encode,
-            final Supplier<D> newDecoder,
-            final Supplier<M> newMessage,
-            final BiConsumer<D, M> decode) {
+    public <M extends T, E extends MessageEncoderFlyweight, D extends MessageDecoderFlyweight>
+            SbeCodec<T> withFlyweights(
+                    final Class<M> type,
+                    final Supplier<E> newEncoder,
+                    final BiConsumer<E, M> encode,
+                    final Supplier<D> newDecoder,
+                    final Supplier<M> newMessage,
+                    final BiConsumer<D, M> decode) {
         return withFlyweights(type, newEncoder, encode, newDecoder, decoder -> {
             final M message = newMessage.get();
             decode.accept(decoder, message);

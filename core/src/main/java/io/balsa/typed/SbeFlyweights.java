@@ -67,7 +67,8 @@ final class SbeFlyweights<M, E extends MessageEncoderFlyweight, D extends Messag
                 || decoder.sbeSchemaId() != schemaId
                 || decoder.sbeTemplateId() != templateId) {
             throw new IllegalArgumentException("the flyweights are not those of one message of this schema: encoder="
-                    + encoder.getClass().getName() + ", decoder=" + decoder.getClass().getName() + ", schemaId="
+                    + encoder.getClass().getName() + ", decoder="
+                    + decoder.getClass().getName() + ", schemaId="
                     + schemaId + "; pass the encoder and the decoder of the same message");
         }
     }

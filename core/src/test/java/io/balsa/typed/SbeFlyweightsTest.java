@@ -67,7 +67,8 @@ class SbeFlyweightsTest {
             assertThat(Spin.join(typed.queryAsync(8L))).isEqualTo(8);
             final byte[] command = CommandBytes.encode(CODECS, 1L);
             final byte[] query = CODEC.encode(1L);
-            final Allocation.Round objects = () -> send(i -> typed.commandAsync(NUMBERS[i]), i -> typed.queryAsync(NUMBERS[i]));
+            final Allocation.Round objects =
+                    () -> send(i -> typed.commandAsync(NUMBERS[i]), i -> typed.queryAsync(NUMBERS[i]));
             final Allocation.Round bytes = () -> send(_ -> plain.commandAsync(command), _ -> plain.queryAsync(query));
             final LongSupplier all =
                     ManagementFactory.getPlatformMXBean(ThreadMXBean.class)::getTotalThreadAllocatedBytes;
@@ -80,8 +81,7 @@ class SbeFlyweightsTest {
     }
 
     private static void send(
-            final IntFunction<CompletableFuture<?>> command,
-            final IntFunction<CompletableFuture<?>> query) {
+            final IntFunction<CompletableFuture<?>> command, final IntFunction<CompletableFuture<?>> query) {
         final List<CompletableFuture<?>> futures = new ArrayList<>(2 * COUNT);
         for (int i = 0; i < COUNT; i++) {
             futures.add(command.apply(i));
@@ -176,7 +176,11 @@ class SbeFlyweightsTest {
     @Test
     void shouldLetTheDecoderOfAnArrayKeepItsBuffer() {
         final Codec<DirectBuffer> keeping = new SbeCodec<DirectBuffer>(NumberFlyweight.SCHEMA_ID)
-                .with(NumberFlyweight.TEMPLATE_ID, DirectBuffer.class, DirectBuffer::byteArray, (kept, _, _, _) -> kept);
+                .with(
+                        NumberFlyweight.TEMPLATE_ID,
+                        DirectBuffer.class,
+                        DirectBuffer::byteArray,
+                        (kept, _, _, _) -> kept);
         final DirectBuffer kept = keeping.decodeFrom(buffer, 3, CODEC.encodeInto(5L, buffer, 3, LENGTH));
 
         keeping.decodeFrom(buffer, 3, CODEC.encodeInto(6L, buffer, 3, LENGTH));

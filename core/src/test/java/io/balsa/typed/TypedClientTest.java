@@ -77,8 +77,7 @@ class TypedClientTest {
                 .isInstanceOf(RequestRejectedException.class)
                 .hasMessage("not in the notebook");
         assertThatThrownBy(() -> Spin.join(client.commandAsync(""))).hasCauseInstanceOf(RequestRejectedException.class);
-        assertThat(causeSeenByAHandler(client.commandAsync("")))
-                .isInstanceOf(RequestRejectedException.class);
+        assertThat(causeSeenByAHandler(client.commandAsync(""))).isInstanceOf(RequestRejectedException.class);
     }
 
     /** The caller must learn that the command was applied. */
@@ -87,8 +86,7 @@ class TypedClientTest {
         final Codecs<String, String, String> others = new Codecs<>(Codec.STRING, Codec.STRING, new SbeCodec<>(1));
         try (TypedClient<String, String, String> other = new TypedClient<>(BalsaClient.of(node), others)) {
             assertThatThrownBy(() -> other.command("a")).isInstanceOf(ResponseLostException.class);
-            assertThat(causeSeenByAHandler(other.queryAsync("a")))
-                    .isInstanceOf(ResponseLostException.class);
+            assertThat(causeSeenByAHandler(other.queryAsync("a"))).isInstanceOf(ResponseLostException.class);
         }
         assertThat(client.query("a")).isEqualTo("a");
     }

@@ -178,8 +178,8 @@ class FetchTest {
 
     @Test
     void shouldRefuseWrongEntriesAndKeepWaiting() {
-        for (final List<Entry> wrong : List.of(
-                List.of(Entry.of(3, 1, A)), List.of(Entry.of(2, 7, A)), cold.entries(2, 7, Long.MAX_VALUE))) {
+        for (final List<Entry> wrong :
+                List.of(List.of(Entry.of(3, 1, A)), List.of(Entry.of(2, 7, A)), cold.entries(2, 7, Long.MAX_VALUE))) {
             assertThatIllegalStateException()
                     .isThrownBy(() -> leader.raw.onEntriesFetched(fetch, wrong))
                     .withMessageContaining("the storage returned a wrong");

@@ -21,7 +21,8 @@ class RawStatusTest {
         group.elect(LARGE);
 
         assertThat(before).hasToString(text);
-        assertThat(text).contains("role=LEADER", "appliedIndex=1", LARGE + "=MemberProgress[state=REPLICATE, matchIndex=1");
+        assertThat(text)
+                .contains("role=LEADER", "appliedIndex=1", LARGE + "=MemberProgress[state=REPLICATE, matchIndex=1");
         assertThat(leader.statusCopy())
                 .extracting(RawStatus::leaderId, RawStatus::voteId, RawStatus::appliedIndex)
                 .containsExactly(LARGE, LARGE, 4L);

@@ -109,7 +109,8 @@ class UncommittedLimitTest {
                     .addLearner(9));
             group.elect(1 + random.nextInt(5));
 
-            assertThat(group.nodes.values()).allMatch(node -> node.raw.statusCopy().uncommittedBytes() == 0);
+            assertThat(group.nodes.values())
+                    .allMatch(node -> node.raw.statusCopy().uncommittedBytes() == 0);
             assertThat(group.raw(group.leaderId()).propose(new byte[5_000])).isPositive();
             group.settle();
         }
