@@ -8,6 +8,7 @@ import io.balsa.client.BalsaClient;
 import io.balsa.node.Member;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.RaftNode;
+import io.balsa.rig.Background;
 import io.balsa.rig.Ports;
 import io.balsa.statemachine.CommittedCommand;
 import io.balsa.testing.Allocation;
@@ -196,9 +197,7 @@ class SbeFlyweightsTest {
         });
 
         final List<CompletableFuture<Long>> results = Arrays.stream(NUMBERS)
-                .map(number -> CompletableFuture.supplyAsync(
-                        () -> yielding.decodeFrom(new UnsafeBuffer(yielding.encode(number)), 0, LENGTH),
-                        Thread::startVirtualThread))
+                .map(number -> Background.supply(() -> yielding.decode(yielding.encode(number))))
                 .toList();
 
         assertThat(results.stream().map(Spin::join)).containsExactly(NUMBERS);
