@@ -168,6 +168,23 @@ class GroupClientTest {
         assertThat(hosts.welcomes).isZero();
     }
 
+    @Test
+    void shouldNameAnIdleSessionToANewLeaderOnceAndGiveUpWhenTheGroupIsGone() {
+        hosts.place(7, 1, 1, 2, 3);
+        hosts.await(commands(7, 1, 10));
+        hosts.place(7, 2, 1, 2, 3);
+        hosts.welcomes = 0;
+
+        hosts.runFor(Duration.ofSeconds(20));
+        assertThat(hosts.welcomes).isOne();
+
+        hosts.place(7, 0);
+        hosts.runFor(Duration.ofSeconds(5));
+        hosts.place(7, 3, 3);
+        hosts.runFor(Duration.ofSeconds(10));
+        assertThat(hosts.welcomes).isOne();
+    }
+
     @Slow
     @Test
     void shouldAskRarelyAndFollowAtOnceWhenManyGroupsLoseTheirLeader() {
