@@ -350,6 +350,7 @@ public final class SessionTable {
         return maxSessions;
     }
 
+    /** Returns the limit for stored replies that the log has set, in bytes. */
     public long maxReplyBytes() {
         return maxReplyBytes;
     }

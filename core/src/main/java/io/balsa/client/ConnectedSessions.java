@@ -51,6 +51,7 @@ public final class ConnectedSessions {
         return changeCount;
     }
 
+    /** Returns whether a session has a connection. */
     public synchronized boolean contains(final long sessionId) {
         return firstId == sessionId || (connectionCounts != null && connectionCounts.containsKey(sessionId));
     }

@@ -252,12 +252,14 @@ final class GroupPumps implements Runnable {
 
         void onDue() {
             isTimed = false;
-            if (!pump.isClosed() && pump.isIdle() && !isAtRisk) {
+            final boolean isIdle = !pump.isClosed() && pump.isIdle();
+            if (isIdle) {
                 pump.trim();
                 if (!pump.isConnected()) {
                     onUnused.accept(pump);
                 }
-            } else {
+            }
+            if (!isIdle || isAtRisk) {
                 run();
             }
         }

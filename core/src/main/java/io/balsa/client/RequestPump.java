@@ -253,9 +253,9 @@ final class RequestPump implements Runnable, ReplyHandler {
         return hasNoRequests() && (client.isConnected() || (config.eventHandler() == null && !holders.wasClosed()));
     }
 
-    /** Returns whether even an idle client should find the leader, because a caller holds its session. */
+    /** Returns whether even an idle client should find the leader, to keep its session. */
     boolean isSessionAtRisk() {
-        return client.isSessionAtRisk() && holders.isHeld();
+        return client.isSessionAtRisk();
     }
 
     private boolean hasNoRequests() {

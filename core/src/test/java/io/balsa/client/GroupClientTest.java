@@ -168,10 +168,12 @@ class GroupClientTest {
         assertThat(hosts.welcomes).isZero();
     }
 
-    @Test
-    void shouldNameAnIdleSessionToANewLeaderOnceAndGiveUpWhenTheGroupIsGone() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldNameAnIdleSessionToANewLeaderOnceAndGiveUpWhenTheGroupIsGone(final boolean isOfHost) {
         hosts.place(7, 1, 1, 2, 3);
-        hosts.await(commands(7, 1, 10));
+        final BalsaClient client = isOfHost ? hosts.client.groupWhile(7, _ -> true) : hosts.client.group(7);
+        hosts.await(client.commandAsync(new byte[1]));
         hosts.place(7, 2, 1, 2, 3);
         hosts.welcomes = 0;
 

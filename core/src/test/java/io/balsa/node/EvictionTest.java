@@ -124,7 +124,9 @@ class EvictionTest extends SteppedHosts {
             run(1);
         }
 
-        assertThat(lastIndex() - before).as("five sessions have opened and closed").isEqualTo(10);
+        assertThat(lastIndex() - before)
+                .as("five sessions have opened and closed")
+                .isEqualTo(10);
     }
 
     @Test

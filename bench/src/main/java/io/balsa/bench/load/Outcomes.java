@@ -19,7 +19,12 @@ public record Outcomes(long operations, long rejected, long failed, long receive
 
     /** Adds the operations of another part of the load. */
     public Outcomes plus(final Outcomes other) {
-        return new Outcomes(operations + other.operations, rejected + other.rejected, failed + other.failed, receivedEvents + other.receivedEvents, missedEvents + other.missedEvents);
+        return new Outcomes(
+                operations + other.operations,
+                rejected + other.rejected,
+                failed + other.failed,
+                receivedEvents + other.receivedEvents,
+                missedEvents + other.missedEvents);
     }
 
     /** Formats a count as a share of all operations. A few are never rounded to none, nor nearly all to all. */

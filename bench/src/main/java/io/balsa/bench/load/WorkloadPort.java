@@ -186,13 +186,15 @@ public final class WorkloadPort implements CommandPort, AutoCloseable {
     private void subscribe(final AnswerHandler check, final Runnable tick) {
         nextNumber = 0;
         subscribers = new Client[workload.subscribers()];
-        Arrays.setAll(subscribers, i -> new Client(
-                (groups == 0 ? config : config.group(i % groups))
-                        .maxOutstanding(PREPARING_OUTSTANDING)
-                        .retainedBytes(RETAINED_BYTES / MOST_SHARES)
-                        .events(new Subscription())
-                        .build(),
-                PREPARING_OUTSTANDING));
+        Arrays.setAll(
+                subscribers,
+                i -> new Client(
+                        (groups == 0 ? config : config.group(i % groups))
+                                .maxOutstanding(PREPARING_OUTSTANDING)
+                                .retainedBytes(RETAINED_BYTES / MOST_SHARES)
+                                .events(new Subscription())
+                                .build(),
+                        PREPARING_OUTSTANDING));
         for (int i = 0; i < subscribers.length; i++) {
             awaitConnected(CONNECT_TIMEOUT);
             final Call call = start(subscribers[i], i, i);
@@ -364,7 +366,8 @@ public final class WorkloadPort implements CommandPort, AutoCloseable {
 
         @Override
         public void onSessionLost() {
-            throw new IllegalStateException("a subscriber has lost its session; use fewer clients, or raise session.max");
+            throw new IllegalStateException(
+                    "a subscriber has lost its session; use fewer clients, or raise session.max");
         }
     }
 

@@ -130,7 +130,9 @@ public final class LocalSender implements LoadSender {
                             running.completed() + result.unanswered(),
                             ports.stream().mapToLong(CommandPort::rejected).sum(),
                             failed,
-                            ports.stream().mapToLong(CommandPort::receivedEvents).sum(),
+                            ports.stream()
+                                    .mapToLong(CommandPort::receivedEvents)
+                                    .sum(),
                             ports.stream().mapToLong(CommandPort::missedEvents).sum()),
                     usedNs,
                     ports.get(0).meanRequestBytes(),

@@ -175,7 +175,8 @@ final class GroupCaller {
         final Long before = lastEnded.put(client, operation.id());
         if (before != null && before > operation.id()) {
             throw new SimViolation(
-                    SimClient.ORDER_OF_RESULTS, "a write has ended after a later one: later=" + before + ", " + operation);
+                    SimClient.ORDER_OF_RESULTS,
+                    "a write has ended after a later one: later=" + before + ", " + operation);
         }
     }
 

@@ -23,7 +23,8 @@ public final class EntrySummary {
             case EntryType.NO_OP -> "no-op";
             case EntryType.SESSION_OPEN -> "session";
             case EntryType.SESSION_CLOSE -> "session ends";
-            case EntryType.COMMAND -> length == COMMAND_OFFSET ? "keep-alive" : command(buffer, offset + COMMAND_OFFSET);
+            case EntryType.COMMAND ->
+                length == COMMAND_OFFSET ? "keep-alive" : command(buffer, offset + COMMAND_OFFSET);
             case EntryType.MEMBERSHIP ->
                 length == 0 ? "leave joint" : change(new MembershipCodec().decode(buffer, offset, length));
             case EntryType.TIME -> "time";

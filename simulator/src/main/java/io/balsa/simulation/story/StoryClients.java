@@ -197,8 +197,7 @@ final class StoryClients implements ReplyHandler {
             final int offset,
             final int length) {
         SimViolation.require(!isClosed, CLOSE_PROPERTY, "command=%d", sequence);
-        SimViolation.require(
-                sequence == commandResults.size() + 1, SimClient.ORDER_OF_RESULTS, "command=%d", sequence);
+        SimViolation.require(sequence == commandResults.size() + 1, SimClient.ORDER_OF_RESULTS, "command=%d", sequence);
         commandResults.put(sequence, status);
         if (closesInHandler) {
             client().offerQuery(new UnsafeBuffer(new byte[1]), 0, 1);

@@ -57,7 +57,8 @@ public class BalsaSystem implements PeerSystem {
                 return setup.java(FeedMachine.class, node);
             }
         };
-        return new Feed(nodes, (setup, bytes) -> new BalsaPort(setup, bytes, new CountingMachine.Commands(bytes), true));
+        return new Feed(
+                nodes, (setup, bytes) -> new BalsaPort(setup, bytes, new CountingMachine.Commands(bytes), true));
     }
 
     /** Another build of Balsa. Its jar comes first on the class path of its nodes and its client. */
