@@ -66,7 +66,8 @@ record FileGraph(Map<String, Set<String>> uses) {
 
     /** Returns the sets whose members all reach each other. */
     Set<Set<String>> circles() {
-        final Map<String, Set<String>> reached = uses.keySet().stream().collect(Collectors.toMap(name -> name, this::reach));
+        final Map<String, Set<String>> reached =
+                uses.keySet().stream().collect(Collectors.toMap(name -> name, this::reach));
         return uses.keySet().stream()
                 .<Set<String>>map(name -> reached.get(name).stream()
                         .filter(other -> reached.getOrDefault(other, Set.of()).contains(name))
@@ -79,7 +80,9 @@ record FileGraph(Map<String, Set<String>> uses) {
         final Set<String> seen = new HashSet<>();
         final Queue<String> open = new ArrayDeque<>(List.of(start));
         while (!open.isEmpty()) {
-            uses.getOrDefault(open.remove(), Set.of()).stream().filter(seen::add).forEach(open::add);
+            uses.getOrDefault(open.remove(), Set.of()).stream()
+                    .filter(seen::add)
+                    .forEach(open::add);
         }
         return seen;
     }

@@ -47,7 +47,8 @@ final class PlacementCalls {
         PlacementMarks marks = PlacementMarks.NONE;
         for (final int hostId : placingIds) {
             marks = marks.merge(
-                    PlacementMarks.decode(calls.change(survey, hostId, new HostCall.Mark(PlacementMarks.NONE, 0))), any -> true);
+                    PlacementMarks.decode(calls.change(survey, hostId, new HostCall.Mark(PlacementMarks.NONE, 0))),
+                    any -> true);
         }
         return store(calls, survey, placingIds, new HostCall.Mark(marks.with(key, isSet), 0));
     }

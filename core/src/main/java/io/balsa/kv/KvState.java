@@ -41,6 +41,13 @@ public record KvState(
      */
     public static KvState decode(final byte[] response) {
         final DirectBuffer buffer = KvResponses.checked(response);
-        return new KvState(KvResultLayout.revision(buffer), KvStateLayout.number(buffer, 0), KvStateLayout.number(buffer, 1), KvStateLayout.number(buffer, 2), KvStateLayout.number(buffer, 3), KvStateLayout.number(buffer, 4), KvStateLayout.limits(buffer));
+        return new KvState(
+                KvResultLayout.revision(buffer),
+                KvStateLayout.number(buffer, 0),
+                KvStateLayout.number(buffer, 1),
+                KvStateLayout.number(buffer, 2),
+                KvStateLayout.number(buffer, 3),
+                KvStateLayout.number(buffer, 4),
+                KvStateLayout.limits(buffer));
     }
 }

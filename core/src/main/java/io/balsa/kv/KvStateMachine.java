@@ -276,7 +276,15 @@ public final class KvStateMachine implements TimedStateMachine {
     @Override
     public StateGuard stateGuard() {
         hasGuard = true;
-        return new KvGuard(this::parts, this::alarms, room, renumbering, request, keys, () -> publishedCallers = parts.access.callers(), this::publishSizes);
+        return new KvGuard(
+                this::parts,
+                this::alarms,
+                room,
+                renumbering,
+                request,
+                keys,
+                () -> publishedCallers = parts.access.callers(),
+                this::publishSizes);
     }
 
     /**

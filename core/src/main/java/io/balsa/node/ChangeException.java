@@ -37,7 +37,8 @@ public final class ChangeException extends RuntimeException {
             switch (error) {
                 case null -> reported.complete(result);
                 case ChangeFailure failure ->
-                    reported.completeExceptionally(new ChangeException(String.valueOf(failure.getMessage()), failure.refusal()));
+                    reported.completeExceptionally(
+                            new ChangeException(String.valueOf(failure.getMessage()), failure.refusal()));
                 default -> reported.completeExceptionally(error);
             }
         });

@@ -24,6 +24,7 @@ public final class MemberSettings {
         return WILDCARD.matcher(member.host()).matches();
     }
 
+    /** Returns the address at which the other members reach a member. */
     public static PeerAddress peerAddress(final Member member) {
         return new PeerAddress(member.nodeId(), member.host(), member.peerPort());
     }

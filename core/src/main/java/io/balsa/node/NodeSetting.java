@@ -48,11 +48,17 @@ public enum NodeSetting {
     /**
      * Maximum length of a response. For responses to commands, all nodes use the leader's value, see the package {@code io.balsa.apply}.
      */
-    MAX_RESPONSE_BYTES("max.response.bytes", ReplicaConfig.DEFAULT_RESPONSE_BYTES, 16, 8 << 20, "maximum bytes in a response"),
+    MAX_RESPONSE_BYTES(
+            "max.response.bytes", ReplicaConfig.DEFAULT_RESPONSE_BYTES, 16, 8 << 20, "maximum bytes in a response"),
     /** Size of the buffer for requests: a power of two, and at least 16 times the maximum length of a command. */
     INGRESS_RING_BYTES("ingress.ring.bytes", 4 << 20, 64 << 10, 1 << 30, "bytes in the buffer for incoming requests"),
     /** Size of the buffer for responses: a power of two, and at least 16 times the maximum length of a response. */
-    EGRESS_RING_BYTES("egress.ring.bytes", ReplicaConfig.DEFAULT_EGRESS_RING_BYTES, 64 << 10, 1 << 30, "bytes in the buffer for outgoing responses"),
+    EGRESS_RING_BYTES(
+            "egress.ring.bytes",
+            ReplicaConfig.DEFAULT_EGRESS_RING_BYTES,
+            64 << 10,
+            1 << 30,
+            "bytes in the buffer for outgoing responses"),
     /** Buffer for queries that wait to be executed. */
     READ_QUEUE_BYTES("read.queue.bytes", 4 << 20, 64 << 10, 1 << 30, "bytes in the buffer for waiting queries"),
     /** Maximum number of requests taken from the ingress ring per duty cycle. */

@@ -96,8 +96,7 @@ public final class RaftGroup {
         final Replica replica = group.replica();
         if (replica == null) {
             throw new IllegalStateException(
-                    "the replica could not start, or starts again: groupId=" + id + ", nodeId="
-                            + host.nodeId(),
+                    "the replica could not start, or starts again: groupId=" + id + ", nodeId=" + host.nodeId(),
                     group.failure());
         }
         return replica;

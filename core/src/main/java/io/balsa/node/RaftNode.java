@@ -53,7 +53,11 @@ public final class RaftNode implements ClientConfig.LocalNode, AutoCloseable {
             final FatalErrorPolicy fatalErrors,
             final HostThreads threads) {
         this.config = config;
-        group = new SoleGroup(environment, config, stateMachine, (published, addresses) -> new NodeStatus(published, addresses, threads));
+        group = new SoleGroup(
+                environment,
+                config,
+                stateMachine,
+                (published, addresses) -> new NodeStatus(published, addresses, threads));
         host = group.host();
         runner = new HostRunner(config, host, fatalErrors, threads, ownClient::close, () -> List.of(replica()));
     }

@@ -117,9 +117,9 @@ public final class TypedClient<C, Q, R> implements AutoCloseable {
     }
 
     private static ResponseLostException unreadable(final int length, final Exception cause) {
-        final ResponseLostException lost = new ResponseLostException(
-                "the service carried out the request, but its result cannot be read: length=" + length
-                        + "; the client must use the same codecs as the service");
+        final ResponseLostException lost =
+                new ResponseLostException("the service carried out the request, but its result cannot be read: length="
+                        + length + "; the client must use the same codecs as the service");
         lost.initCause(cause);
         return lost;
     }

@@ -156,7 +156,8 @@ class HostAdminTest extends CountingHosts {
         RawHostCalls.send(config(), 2, lateJoin);
         assertThat(admin().survey().problemOf(7)).contains("another group with this id");
 
-        Leftovers.find(admin().survey().groups()).forEach(step -> RawHostCalls.send(config(), step.hostId(), step.call()));
+        Leftovers.find(admin().survey().groups())
+                .forEach(step -> RawHostCalls.send(config(), step.hostId(), step.call()));
 
         assertThat(admin().survey().problemOf(7)).isEmpty();
     }
@@ -174,7 +175,8 @@ class HostAdminTest extends CountingHosts {
         assertThat(Leftovers.find(admin().survey().groups())).isEmpty();
         RawHostCalls.send(config(), 2, lateJoin);
 
-        Leftovers.find(admin().survey().groups()).forEach(step -> RawHostCalls.send(config(), step.hostId(), step.call()));
+        Leftovers.find(admin().survey().groups())
+                .forEach(step -> RawHostCalls.send(config(), step.hostId(), step.call()));
 
         assertThat(admin().survey().groups()).isEmpty();
     }

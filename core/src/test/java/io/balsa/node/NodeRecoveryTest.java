@@ -94,13 +94,16 @@ class NodeRecoveryTest {
     @Test
     void shouldRememberItsVote() {
         try (NodeStorage storage = HostFiles.openNode(environment, config, () -> {})) {
-            NodeRecovery.open(disk, PartSettings.replicaConfig(config), storage).state().store(5, 2);
+            NodeRecovery.open(disk, PartSettings.replicaConfig(config), storage)
+                    .state()
+                    .store(5, 2);
             storage.sync().request(1);
             storage.sync().doWork();
         }
 
         try (NodeStorage storage = HostFiles.openNode(environment, config, () -> {})) {
-            assertThat(NodeRecovery.open(disk, PartSettings.replicaConfig(config), storage).recoveredState())
+            assertThat(NodeRecovery.open(disk, PartSettings.replicaConfig(config), storage)
+                            .recoveredState())
                     .extracting(RecoveredState::term, RecoveredState::votedFor)
                     .containsExactly(5L, 2);
         }

@@ -29,14 +29,16 @@ class NodeStatusTest {
 
     private final HostThreads threads = new HostThreads(Thread::new, 1);
     private final NodeStatus status = new NodeStatus(
-            new PublishedStatus(PartSettings.timing(NodeConfig.builder()
+            new PublishedStatus(
+                    PartSettings.timing(NodeConfig.builder()
                             .clusterId(7)
                             .nodeId(1)
                             .members(new Member(1, "unused", 1, 2))
                             .dataDirectory(Path.of("unused"))
                             .build()),
                     SystemNanoClock.INSTANCE),
-            List::of, threads);
+            List::of,
+            threads);
     private long sum;
 
     @Test

@@ -319,8 +319,8 @@ public final class MachineCalls {
     public ResponseStatus onQueryFailed(final Throwable e, final ResponseBuffer response, final long appliedIndex) {
         if (stateMachine instanceof DiskStateMachine && hasCause(e, ApplyException.class)) {
             throw new ApplyException(
-                    "a query could not read the state on disk: appliedIndex=" + appliedIndex + ", cause=" + Callbacks.textOf(e)
-                            + "; the node stops. Repair the disk, and start the node again",
+                    "a query could not read the state on disk: appliedIndex=" + appliedIndex + ", cause="
+                            + Callbacks.textOf(e) + "; the node stops. Repair the disk, and start the node again",
                     e);
         }
         if (e instanceof CommandRejectedException) {

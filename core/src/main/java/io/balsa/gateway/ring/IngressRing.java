@@ -180,7 +180,8 @@ public final class IngressRing {
             final int offset,
             final int length) {
         reader.noteQuery();
-        return offer(isRelaxed ? RELAXED_QUERY : QUERY, connectionId, correlationId, deadlineNs, buffer, offset, length);
+        return offer(
+                isRelaxed ? RELAXED_QUERY : QUERY, connectionId, correlationId, deadlineNs, buffer, offset, length);
     }
 
     /**
@@ -190,7 +191,14 @@ public final class IngressRing {
      * @return false if the ring is full
      */
     public boolean offerTakeSnapshot(final long connectionId, final long correlationId, final byte[] credentials) {
-        return offer(TAKE_SNAPSHOT, connectionId, correlationId, Deadlines.NONE, new UnsafeBuffer(credentials), 0, credentials.length);
+        return offer(
+                TAKE_SNAPSHOT,
+                connectionId,
+                correlationId,
+                Deadlines.NONE,
+                new UnsafeBuffer(credentials),
+                0,
+                credentials.length);
     }
 
     /**

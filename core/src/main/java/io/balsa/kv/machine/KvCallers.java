@@ -213,7 +213,8 @@ public final class KvCallers {
             case KvRequestLayout.AS_USER ->
                 userOf(
                                         certified,
-                                        stored(KvTokens.bytes(command, body, Math.min(bodyLength, KvLogins.TOKEN_LENGTH))),
+                                        stored(KvTokens.bytes(
+                                                command, body, Math.min(bodyLength, KvLogins.TOKEN_LENGTH))),
                                         Long.MIN_VALUE)
                                 != null
                         ? KvStatus.OK

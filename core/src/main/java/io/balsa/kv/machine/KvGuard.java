@@ -26,7 +26,14 @@ import org.jspecify.annotations.Nullable;
  * @param publishSizes shows the current sizes to other threads
  */
 public record KvGuard(
-        Supplier<KvParts> parts, Supplier<LongStream> alarms, StoreRoom room, KvRenumbering renumbering, KvRequest request, GatewayKeys keys, Runnable publish, Runnable publishSizes)
+        Supplier<KvParts> parts,
+        Supplier<LongStream> alarms,
+        StoreRoom room,
+        KvRenumbering renumbering,
+        KvRequest request,
+        GatewayKeys keys,
+        Runnable publish,
+        Runnable publishSizes)
         implements StateGuard {
     private static final int WRAPPER_LENGTH = KvRequestLayout.HEADER_LENGTH + KvLogins.TOKEN_LENGTH;
 

@@ -147,8 +147,7 @@ final class KvPermits {
             return owner == 0 || owner == ownerId(user);
         }
         while (length > 0) {
-            final byte[] end =
-                    KvCoverage.coveredTo(rights.allowedRanges(user, isWrite), bytes(key, 0, length));
+            final byte[] end = KvCoverage.coveredTo(rights.allowedRanges(user, isWrite), bytes(key, 0, length));
             if (end == null) {
                 return false;
             }

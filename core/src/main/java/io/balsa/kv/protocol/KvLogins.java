@@ -111,7 +111,8 @@ public final class KvLogins {
         final KvPassword old = passwordOf(rights, name);
         return old != null
                         && old.iterations() > 0
-                        && KvPasswordKeys.accepts(old.verifier(), KvPasswordKeys.key(password, old.salt(), old.iterations()))
+                        && KvPasswordKeys.accepts(
+                                old.verifier(), KvPasswordKeys.key(password, old.salt(), old.iterations()))
                 ? old
                 : KvPassword.of(password);
     }

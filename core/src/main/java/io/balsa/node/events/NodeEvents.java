@@ -26,7 +26,12 @@ public final class NodeEvents {
     private NodeEvents() {}
 
     public static void recovered(
-            final int nodeId, final Path directory, final long term, final long firstIndex, final long lastIndex, final List<?> members) {
+            final int nodeId,
+            final Path directory,
+            final long term,
+            final long firstIndex,
+            final long lastIndex,
+            final List<?> members) {
         log(
                 System.Logger.Level.INFO,
                 "node {0} recovered: dataDirectory={1}, term={2}, log={3}..{4}, members={5}",
@@ -360,7 +365,8 @@ public final class NodeEvents {
     }
 
     /** @param isAnswered whether this node announces its own address again, to replace the wrong one on the other members */
-    public static void otherAddressAnnounced(final int nodeId, final String own, final String other, final boolean isAnswered) {
+    public static void otherAddressAnnounced(
+            final int nodeId, final String own, final String other, final boolean isAnswered) {
         EventLog.logForHost(
                 System.Logger.Level.WARNING,
                 "node {0} has an address that differs from the one that the"
@@ -393,7 +399,8 @@ public final class NodeEvents {
                 e.getMessage());
     }
 
-    public static void hostRecovered(final int nodeId, final Path directory, final int groups, final int loops, final List<?> members) {
+    public static void hostRecovered(
+            final int nodeId, final Path directory, final int groups, final int loops, final List<?> members) {
         log(
                 System.Logger.Level.INFO,
                 "host {0} recovered: dataDirectory={1}, groups={2}, loops={3}, members={4}",

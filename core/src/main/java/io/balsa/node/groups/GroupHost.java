@@ -91,7 +91,8 @@ public final class GroupHost {
             groups = resources.add(new Groups(host, loops, tasks, calls, machines, view));
             groups.finishRemovals();
             stored = groups.listStored();
-            NodeEvents.hostRecovered(config.nodeId(), config.dataDirectory(), groups.groups().length, loops.size(), config.members());
+            NodeEvents.hostRecovered(
+                    config.nodeId(), config.dataDirectory(), groups.groups().length, loops.size(), config.members());
             openPorts();
             final NodeStatus process = view.of(new PublishedStatus(host.timing(), environment.clock()), List::of);
             restores = resources.add(new RestoreDesk(host, groups.restores()));

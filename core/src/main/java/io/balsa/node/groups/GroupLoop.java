@@ -105,7 +105,10 @@ final class GroupLoop implements Chores, Executor {
                 loop.services().applyMemory().scratch().running(),
                 isFirst ? connectionId -> host.clientPort().tellBusy(connectionId) : connectionId -> {});
         fitness = new LoopFitness(
-                host.environment().clock(), calls, loop.stall(), PartSettings.timing(config).electionTimeoutNs());
+                host.environment().clock(),
+                calls,
+                loop.stall(),
+                PartSettings.timing(config).electionTimeoutNs());
         router = new PeerRouter(
                 host.timing(),
                 number,

@@ -365,8 +365,8 @@ public final class Groups implements AutoCloseable {
     HostedGroup newGroup(final int groupId, final Membership firstMembers) {
         final PublishedStatus published =
                 new PublishedStatus(host.timing(), host.environment().clock());
-        final HostedGroup group =
-                new HostedGroup(groupId, firstMembers, loopOf(groupId), published, view.of(published, host.addresses()::members));
+        final HostedGroup group = new HostedGroup(
+                groupId, firstMembers, loopOf(groupId), published, view.of(published, host.addresses()::members));
         group.outlivedEnd = isOpen() ? holdings.inventory().get().endOf(groupId) : 0;
         return group;
     }

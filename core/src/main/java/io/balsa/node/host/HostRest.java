@@ -29,8 +29,8 @@ final class HostRest {
     HostRest(final NodeConfig config, final long nowNs, final Replicas replicas, final ParkUntil... threads) {
         this.replicas = replicas;
         this.threads = threads;
-        mostTicks =
-                Math.min(LONGEST_SLEEP_NS / PartSettings.timing(config).tickNs(), config.get(NodeSetting.ELECTION_TICKS) / 4);
+        mostTicks = Math.min(
+                LONGEST_SLEEP_NS / PartSettings.timing(config).tickNs(), config.get(NodeSetting.ELECTION_TICKS) / 4);
         cycleAfterNs = PartSettings.timing(config).electionTimeoutNs();
         workedAtNs = nowNs;
     }

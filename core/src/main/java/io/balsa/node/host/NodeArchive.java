@@ -65,7 +65,8 @@ public final class NodeArchive implements Agent, AutoCloseable {
         }
         // A follower notices the loss of its leader within two election timeouts. A leader notices the loss of its
         // majority in the same time.
-        final long unnoticedMs = TimeUnit.NANOSECONDS.toMillis(2 * PartSettings.timing(config).electionTimeoutNs());
+        final long unnoticedMs =
+                TimeUnit.NANOSECONDS.toMillis(2 * PartSettings.timing(config).electionTimeoutNs());
         final ArchiveConfig settings = new ArchiveConfig(
                 directory.toAbsolutePath(), nodeId, config.get(NodeSetting.ARCHIVE_BYTES), unnoticedMs);
         final Source source = new Source(

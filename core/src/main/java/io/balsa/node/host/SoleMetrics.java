@@ -19,8 +19,7 @@ final class SoleMetrics {
         this.metrics = metrics;
     }
 
-    static List<Metric> of(
-            final Host host, final NodeStatus status, final Replica replica, final NodeArchive archive) {
+    static List<Metric> of(final Host host, final NodeStatus status, final Replica replica, final NodeArchive archive) {
         final NodeMetrics metrics = new NodeMetrics(host);
         final SoleMetrics own = new SoleMetrics(metrics);
         own.addCluster(status, replica.status(), replica.counters());
@@ -60,7 +59,8 @@ final class SoleMetrics {
                 "balsa_commit_index",
                 "Index of the last entry that this node knows to be committed.",
                 status::commitIndex);
-        metrics.gauge("balsa_applied_index", "Index of the last entry applied to the state machine.", status::appliedIndex);
+        metrics.gauge(
+                "balsa_applied_index", "Index of the last entry applied to the state machine.", status::appliedIndex);
         metrics.gauge(
                 "balsa_state_age_seconds",
                 "Time since this node was last up to date, with all committed entries applied."

@@ -90,8 +90,7 @@ final class ActingHost {
 
     /** Returns the shortest time between two surveys, in election timeouts. */
     static int surveyElections(final PlacementConfig config) {
-        final long fitting =
-                config.replaceMs() / LEAST_SURVEYS_PER_REPLACEMENT / config.electionMs();
+        final long fitting = config.replaceMs() / LEAST_SURVEYS_PER_REPLACEMENT / config.electionMs();
         return (int) Math.max(1, Math.min(USUAL_SURVEY_ELECTIONS, fitting));
     }
 
@@ -170,7 +169,8 @@ final class ActingHost {
     /** The renewal comes after the next survey of a small cluster, and before a host that has just started tries to act. */
     private HostCall nextClaim() {
         claimLooksLeft = leastElections * PlacementConfig.LOOKS_PER_ELECTION * 3 / 2;
-        return new HostCall.Mark(marks.get(), (CLAIM_SURVEYS * leastElections + PeerCalls.TIMEOUT_ELECTIONS) * electionMs);
+        return new HostCall.Mark(
+                marks.get(), (CLAIM_SURVEYS * leastElections + PeerCalls.TIMEOUT_ELECTIONS) * electionMs);
     }
 
     private CompletableFuture<Void> claim(final int hostId, final HostCall claim) {

@@ -77,12 +77,7 @@ public final class Placement {
             final Executor worker) {
         this.config = config;
         this.host = host;
-        watch = new HostWatch(
-                config.nodeId(),
-                host::knownIds,
-                router::hears,
-                router::isConnected,
-                config.replaceMs());
+        watch = new HostWatch(config.nodeId(), host::knownIds, router::hears, router::isConnected, config.replaceMs());
         marks = new MarkFile(disk, config.dataDirectory(), worker);
         newActing = () -> new ActingHost(config, calls, watch, marks, host::inventory, loop, worker);
         lookMs = config.lookMs();
@@ -144,7 +139,10 @@ public final class Placement {
     private boolean isNextToAct() {
         return claimLeftMs < 0
                 && -claimLeftMs
-                        > Arrays.binarySearch(watch.heardIds(), config.nodeId()) * 2L * PlacementConfig.LOOKS_PER_ELECTION * lookMs;
+                        > Arrays.binarySearch(watch.heardIds(), config.nodeId())
+                                * 2L
+                                * PlacementConfig.LOOKS_PER_ELECTION
+                                * lookMs;
     }
 
     /** Logs an activity only if more than its numbers have changed. */

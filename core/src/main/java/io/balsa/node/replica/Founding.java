@@ -39,7 +39,8 @@ public final class Founding implements FoundingDesk, AutoCloseable {
      * @param clientAddress where the operator reaches this node
      * @param hasGroups whether this is a host, which has nothing to elect before it gets a group
      */
-    public Founding(final ReplicaConfig config, final String clientAddress, final boolean needsOrder, final boolean hasGroups) {
+    public Founding(
+            final ReplicaConfig config, final String clientAddress, final boolean needsOrder, final boolean hasGroups) {
         this.config = config;
         this.clientAddress = clientAddress;
         this.needsOrder = needsOrder;

@@ -32,7 +32,10 @@ public final class LaterMembers implements Part {
      * @param isConnected returns whether a node is connected and has sent its first message
      */
     public LaterMembers(
-            final ReplicaConfig config, final Raft raft, final Supplier<int[]> nodeIds, final IntPredicate isConnected) {
+            final ReplicaConfig config,
+            final Raft raft,
+            final Supplier<int[]> nodeIds,
+            final IntPredicate isConnected) {
         this.raft = raft;
         this.nodeIds = nodeIds;
         this.isConnected = isConnected;

@@ -26,13 +26,14 @@ public final class StartingState {
     final ApplyAgent apply;
 
     public StartingState(
-            final ReplicaConfig config, final NodeRecovery recovery, final StateMachine service, final HostServices host) {
+            final ReplicaConfig config,
+            final NodeRecovery recovery,
+            final StateMachine service,
+            final HostServices host) {
         this.recovery = recovery;
         this.host = host;
         machine = config.isWitness() ? new WitnessMachine() : service;
-        reads = host.applyMemory()
-                .newReadQueue(
-                        config.readQueueBytes(), config.maxCommandBytes());
+        reads = host.applyMemory().newReadQueue(config.readQueueBytes(), config.maxCommandBytes());
         apply = new ApplyAgent(
                 recovery.log().newCursor(),
                 machine,

@@ -30,9 +30,7 @@ public record Timing(int tickMs, int electionTicks, int heartbeatTicks, int sync
 
     /** Returns the longest time that a healthy cluster needs to elect a leader that can commit, in ticks. */
     public int leaderWaitTicks() {
-        return Math.max(
-                LEADER_WAIT_MS / tickMs,
-                MANY_ELECTIONS * electionTicks);
+        return Math.max(LEADER_WAIT_MS / tickMs, MANY_ELECTIONS * electionTicks);
     }
 
     /** Returns after how many ticks a leader with a blocked disk steps down, 0 for never. */

@@ -218,8 +218,8 @@ public final class StageRecorder {
      * finished only after both the answer and the sync.
      */
     private void finish() {
-        final long number = numberAfter(
-                Math.min(reachedIndex[Stage.DURABLE.ordinal()], reachedIndex[Stage.ANSWERED.ordinal()]));
+        final long number =
+                numberAfter(Math.min(reachedIndex[Stage.DURABLE.ordinal()], reachedIndex[Stage.ANSWERED.ordinal()]));
         if (number > finished.getPlain()) {
             finished.setRelease(number);
         }

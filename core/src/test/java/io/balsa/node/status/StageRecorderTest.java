@@ -308,8 +308,7 @@ class StageRecorderTest {
         return writer;
     }
 
-    private void reach(
-            final StageRecorder recorder, final Stage stage, final long untilIndex, final long timeNs) {
+    private void reach(final StageRecorder recorder, final Stage stage, final long untilIndex, final long timeNs) {
         nowNs = timeNs;
         recorder.reach(stage, untilIndex);
     }

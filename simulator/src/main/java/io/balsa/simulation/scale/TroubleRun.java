@@ -134,9 +134,8 @@ public final class TroubleRun {
 
     /** Like the command, this waits for a majority. */
     private void pause(final boolean isPaused) {
-        final HostCall call = new HostCall.Mark(PlacementMarks.NONE
-                .with(PlacementMarks.PAUSE, true)
-                .with(PlacementMarks.PAUSE, isPaused), 0);
+        final HostCall call = new HostCall.Mark(
+                PlacementMarks.NONE.with(PlacementMarks.PAUSE, true).with(PlacementMarks.PAUSE, isPaused), 0);
         IntStream.rangeClosed(1, FIRST_HOSTS).forEach(id -> cluster.ask(id, call));
         cluster.awaitCalls();
     }

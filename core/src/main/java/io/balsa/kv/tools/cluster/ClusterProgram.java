@@ -304,7 +304,8 @@ public final class ClusterProgram {
                     final @Nullable String addresses,
             @Option(
                             names = "--witness",
-                            description = JoinCommand.WITNESS + " Not allowed with --at: start that node with witness=1 instead.")
+                            description = JoinCommand.WITNESS
+                                    + " Not allowed with --at: start that node with witness=1 instead.")
                     final boolean isWitness) {
         if (isWitness && addresses != null) {
             throw new IllegalArgumentException(

@@ -9,7 +9,6 @@ import io.balsa.client.ResponseStatus;
 import io.balsa.client.request.WaitReason;
 import io.balsa.consensus.Raft;
 import io.balsa.gateway.ring.EgressRing;
-import io.balsa.gateway.ring.IngressHandler;
 import io.balsa.node.replica.turn.Agenda;
 import io.balsa.node.replica.turn.Topic;
 import java.nio.charset.StandardCharsets;
@@ -46,7 +45,13 @@ final class ReadRequests {
 
     private boolean closing;
 
-    ReadRequests(final boolean isWitness, final Raft raft, final WaitingReads reads, final EgressRing egress, final ApplyAgent apply, final CommandGate gate) {
+    ReadRequests(
+            final boolean isWitness,
+            final Raft raft,
+            final WaitingReads reads,
+            final EgressRing egress,
+            final ApplyAgent apply,
+            final CommandGate gate) {
         whyNoReads = isWitness ? NO_STATE : null;
         this.raft = raft;
         this.reads = reads.queries();
@@ -77,8 +82,8 @@ final class ReadRequests {
         agenda.mark(Topic.APPLY);
         // If the read queue is full, the query stays in the ingress ring and gets a new read id at the next attempt.
         // The unused id does no harm.
-        final boolean isQueued = apply.takesQueries() && reads.offer(
-                                raft.requestRead(), connectionId, correlationId, deadlineNs, buffer, offset, length);
+        final boolean isQueued = apply.takesQueries()
+                && reads.offer(raft.requestRead(), connectionId, correlationId, deadlineNs, buffer, offset, length);
         if (!isQueued) {
             gate.onWait(WaitReason.QUERIES);
         }

@@ -299,10 +299,15 @@ class PeerRouterTest {
                     .members(new Member(id, "127.0.0.1", 1, 2))
                     .dataDirectory(Path.of("unused"))
                     .build();
-            router = new PeerRouter(PartSettings.timing(config), id, AnnouncementHandler.NONE, new NetworkCounters(), (error, groupId) -> {
-                failures.add(error);
-                groups.get(groupId).links.leave();
-            });
+            router = new PeerRouter(
+                    PartSettings.timing(config),
+                    id,
+                    AnnouncementHandler.NONE,
+                    new NetworkCounters(),
+                    (error, groupId) -> {
+                        failures.add(error);
+                        groups.get(groupId).links.leave();
+                    });
             router.connect(this, nowNs);
         }
 
