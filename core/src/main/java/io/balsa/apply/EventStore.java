@@ -16,6 +16,8 @@ import org.agrona.MutableDirectBuffer;
 final class EventStore {
     /** An event is compared with this many of the newest ones. So a service may send a few events to each session in turn. */
     private static final int COMPARED_COUNT = 8;
+
+    private static final int MAX_ADDED_RUNS = 256;
     /** The heap that a run takes: two arrays, and the headers. */
     private static final int RUN_BYTES = 2 * Long.SIZE * Integer.BYTES + 64;
 
@@ -62,8 +64,7 @@ final class EventStore {
             newestCount = 0;
         } else if (newestCount == Long.SIZE) {
             if (spare.isEmpty()) {
-                runs.add(new Run());
-                spare.add(runs.getLast());
+                addRuns();
             }
             newest = spare.removeLast();
             newestCount = 0;
@@ -71,6 +72,14 @@ final class EventStore {
         newest.ids[newestCount] = bytes.store(0, buffer, offset, length);
         addedBytes += ReplyStore.storedBytes(length);
         return newestCount++;
+    }
+
+    /** Grows in steps, so that most cycles of a growing store allocate nothing. */
+    private void addRuns() {
+        for (int left = Math.min(runs.size(), MAX_ADDED_RUNS); left > 0; left--) {
+            runs.add(new Run());
+            spare.add(runs.getLast());
+        }
     }
 
     void hold(final Run run, final int slot) {
