@@ -5,7 +5,7 @@ import org.agrona.DirectBuffer;
 /**
  * Receives the events that the state machine sends to this client. Events arrive in order, and each event arrives at most once. The client
  * continues to receive them after a new connection or a change of leader. If the handler is far behind, the commands of all clients of its
- * group wait for it.
+ * group wait for it. So the handler must not wait for a command, even of another client.
  *
  * <p>Threading: {@link PipelinedClient} calls the handler in {@code poll}, and {@link BalsaClient} calls it on its own thread. The client
  * receives no replies until the method has returned. Ownership: buffers are borrowed until the method returns.

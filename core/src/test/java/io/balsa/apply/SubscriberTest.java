@@ -9,7 +9,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class SubscriberTest {
-    /** "owes N" and "idle N" are N looks, 100 ms apart, with and without events that need an acknowledgement. */
+    /**
+     * "owes N" and "idle N" are N looks, 100 ms apart, with and without events that need an acknowledgement. "reads N" is like "owes N", with
+     * an acknowledgement before each look.
+     */
     @ParameterizedTest
     @CsvSource({
         "owes 20, NEW",
@@ -25,7 +28,15 @@ class SubscriberTest {
         "asks 0; owes 999; asks 1; owes 1, READING",
         "asks 0; owes 999; older 0; owes 20, READING",
         "asks 0; owes 1; leaderPauses 60; owes 17, READING",
-        "asks 0; owes 1; leaderPauses 60; owes 18, STUCK"
+        "asks 0; owes 1; leaderPauses 60; owes 18, STUCK",
+        "asks 0; owes 21; asks 1; owes 21; asks 2; owes 1, STUCK",
+        "asks 0; owes 21; asks 1; owes 21; asks 2; owes 301, ABSENT",
+        "asks 0; owes 21; asks 1; owes 21; reads 299, STUCK",
+        "asks 0; owes 21; asks 1; owes 21; reads 300, READING",
+        "asks 0; owes 21; asks 1; owes 21; asks 2; idle 1; owes 20, READING",
+        "asks 0; owes 21; asks 1; idle 1; owes 21; asks 2; owes 1, READING",
+        "asks 0; owes 21; reads 270; owes 20; asks 999; owes 1, STUCK",
+        "asks 0; owes 21; reads 300; owes 20; asks 999; owes 1, READING"
     })
     void shouldJudgeAClientOnlyByTheTimeInWhichItOwesAnAcknowledgement(final String story, final Standing expected) {
         final Subscriber subscriber = new Subscriber();
@@ -41,6 +52,9 @@ class SubscriberTest {
                 default -> {
                     final long weight = EventBatch.ACK_WEIGHT - (words[0].equals("idle") ? 1L : 0L);
                     for (int look = 0; look < number; look++) {
+                        if (words[0].equals("reads")) {
+                            subscriber.onRequest(10 + look);
+                        }
                         standing = subscriber.look(weight, 100_000_000);
                     }
                 }

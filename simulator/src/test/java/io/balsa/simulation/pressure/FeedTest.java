@@ -163,6 +163,27 @@ class FeedTest {
         assertThat(metric(cluster.leader(), "balsa_events_missed_total")).isEqualTo((double) stuck.missedCount);
     }
 
+    /** A handler that waits for a command behaves like this, too: the command passes only when its client is stuck. */
+    @ParameterizedTest
+    @EnumSource
+    void shouldNotWaitAgainAndAgainForASubscriberThatKeepsGettingStuck(final Front front) {
+        start(front, SMALL);
+        final Reader stuttering = subscribe(3_000_000);
+        final Reader quick = subscribe(0);
+        final LoadedCaller trader = cluster.connect();
+        trader.commands.send(2_000, number -> 10);
+        cluster.run(8);
+
+        cluster.run(7);
+
+        assertThat(trader.commands.longestMs()).isLessThan(50);
+        stuttering.eventNs = 0;
+        trader.commands.stop();
+        cluster.run(5);
+        assertWhole(quick);
+        assertThat(stuttering.count + stuttering.missedCount).isEqualTo(published());
+    }
+
     /** Silence alone costs no event. */
     @ParameterizedTest
     @CsvSource({"10,true", "40,false"})
