@@ -2,11 +2,11 @@ package io.balsa.bench;
 
 import io.balsa.bench.cluster.ClusterSpec;
 import io.balsa.bench.cluster.Topology;
+import io.balsa.bench.measure.LoadSpec;
 import io.balsa.bench.profile.Profile;
 import io.balsa.bench.profile.ProfileCatalog;
 import io.balsa.bench.profile.ProfileException;
 import io.balsa.bench.result.RunDirectory;
-import io.balsa.bench.run.LoadSpec;
 import io.balsa.bench.tls.Conscrypt;
 import io.balsa.bench.tls.Encryption;
 import io.balsa.bench.tls.TlsCost;
@@ -155,8 +155,8 @@ final class TlsCommand implements Callable<Integer> {
                                 Encryption.ofArm(name),
                                 new TlsCost.Turn(
                                         turn.sent().commandsPerSecond(),
-                                        turn.perCommand(turn.nodes().cpuNs()) / 1e3,
-                                        turn.perCommand(turn.nodes().leaderAllocatedBytes()))));
+                                        turn.nodeMicrosPerCommand(),
+                                        turn.perCommand(turn.used().nodes().leaderAllocatedBytes()))));
                 measured.add(round);
             }
             progress.finish();

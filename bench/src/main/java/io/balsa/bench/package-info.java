@@ -7,7 +7,8 @@
  *     run/                        a complete run
  *       profile/                  settings of a run and of its nodes
  *       probe/                    measurements of the machine
- *       cluster/, load/, failover/  starts nodes, sends load, kills their leader
+ *       cluster/, load/           nodes and clients
+ *       measure/                  measures a load or a failover; also for turns/ and peers/
  *       machine/                  runs processes here or through ssh, and delays their connections
  *       jmh/                      benchmarks of single stages
  *     compare/                    compares two branches, a build with itself, or a build with a baseline

@@ -2,11 +2,11 @@ package io.balsa.bench.compare;
 
 import io.balsa.bench.cluster.Topology;
 import io.balsa.bench.load.Workloads;
+import io.balsa.bench.measure.LoadSpec;
 import io.balsa.bench.probe.WarmupRecord;
 import io.balsa.bench.profile.BenchSetting;
 import io.balsa.bench.profile.BenchSettings;
 import io.balsa.bench.profile.Profile;
-import io.balsa.bench.run.LoadSpec;
 import io.balsa.bench.stages.StageSettings;
 import io.balsa.bench.turns.ClusterArm;
 import io.balsa.bench.turns.ClusterTurns;

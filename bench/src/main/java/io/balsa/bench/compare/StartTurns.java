@@ -1,11 +1,11 @@
 package io.balsa.bench.compare;
 
 import io.balsa.bench.load.Outcomes;
+import io.balsa.bench.measure.LoadSpec;
+import io.balsa.bench.measure.MeasuredLoad;
 import io.balsa.bench.probe.Disturbance;
 import io.balsa.bench.probe.WarmupRecord;
-import io.balsa.bench.run.LoadSpec;
 import io.balsa.bench.turns.StartedArm;
-import io.balsa.bench.turns.Turn;
 import io.balsa.compare.comparison.StartAllocation;
 import io.balsa.compare.fork.ForkDetails;
 import io.balsa.compare.fork.ForkRecord;
@@ -27,7 +27,7 @@ import org.apache.commons.statistics.descriptive.Variance;
 /** Collects the turns of one load on one start of a cluster, and converts them to the record that {@link Starts} judges. */
 final class StartTurns {
     private final LoadSpec load;
-    private final List<Turn> turns = new ArrayList<>();
+    private final List<MeasuredLoad> turns = new ArrayList<>();
     private final Histogram latencies = LatencyHistogram.create();
     private final Map<String, Double> details = new LinkedHashMap<>();
 
@@ -38,8 +38,8 @@ final class StartTurns {
         }
     }
 
-    Turn measure(final StartedArm arm) throws IOException, InterruptedException {
-        final Turn turn = arm.measure(load, null);
+    MeasuredLoad measure(final StartedArm arm) throws IOException, InterruptedException {
+        final MeasuredLoad turn = arm.measure(load, null);
         turns.add(turn);
         latencies.add(turn.latencies());
         return turn;
@@ -65,9 +65,9 @@ final class StartTurns {
     }
 
     private double without(final int round, final LoadFigure figure) {
-        final Turn turn = turns.get(round);
+        final MeasuredLoad turn = turns.get(round);
         if (figure == LoadFigure.PROCESSOR) {
-            return (turns.stream().mapToDouble(Turn::cpuNs).sum() - turn.cpuNs())
+            return (turns.stream().mapToDouble(MeasuredLoad::cpuNs).sum() - turn.cpuNs())
                     / Math.max(
                             1,
                             turns.stream()
@@ -86,7 +86,7 @@ final class StartTurns {
             throw new IllegalStateException("no command was answered in the measured time: load=" + load.name());
         }
         turns.stream()
-                .map(Turn::processes)
+                .map(turn -> turn.used().processes())
                 .reduce(ProcessUse::plus)
                 .map(ProcessUse::compilerShare)
                 .ifPresent(share -> details.put(Starts.COMPILER, share));
@@ -98,7 +98,7 @@ final class StartTurns {
         details.put(
                 Starts.MISSED,
                 turns.stream().filter(turn -> turn.sent().shortfall() != null).count() / (double) turns.size());
-        if (turns.stream().anyMatch(turn -> turn.nodes().meanAllocatedBytes().isEmpty())) {
+        if (turns.stream().anyMatch(turn -> turn.used().nodes().meanAllocatedBytes().isEmpty())) {
             details.put(StartAllocation.UNCOUNTED, 1.0);
         }
         final Map<String, Double> percentiles = new LinkedHashMap<>();
@@ -125,13 +125,13 @@ final class StartTurns {
     }
 
     /** A turn in which the cluster stalled counts as one command per second. */
-    private static ForkRecord.Iteration iteration(final Turn turn) {
+    private static ForkRecord.Iteration iteration(final MeasuredLoad turn) {
         final Disturbance disturbance = turn.disturbance();
         return new ForkRecord.Iteration(
                 1e9 / Math.max(1, turn.sent().commandsPerSecond()),
-                turn.perCommand(Math.max(1, turn.cpuNs() - turn.processes().compilerNs())),
-                turn.perCommand(Math.round(turn.nodes().meanAllocatedBytes().orElse(0))),
-                (int) turn.nodes().collections(),
+                turn.perCommand(Math.max(1, turn.cpuNs() - turn.used().processes().compilerNs())),
+                turn.perCommand(Math.round(turn.used().nodes().meanAllocatedBytes().orElse(0))),
+                (int) turn.used().nodes().collections(),
                 null,
                 null,
                 disturbance == null ? null : disturbance.refusedShare(),

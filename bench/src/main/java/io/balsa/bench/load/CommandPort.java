@@ -9,6 +9,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: one thread calls all methods except {@link #wakeup}.
  */
 public interface CommandPort {
+    /** Starts a new load, whose tags begin at 0. A port that serves only one load need not implement this method. */
+    default void begin() {}
+
     /**
      * Sends one command.
      *

@@ -120,6 +120,7 @@ public final class WorkloadPort implements CommandPort, AutoCloseable {
     }
 
     /** Waits for the sessions, and starts another load on them. Its tags start at 0 again. */
+    @Override
     public void begin() {
         // First, so that a late event does not reach the earlier load.
         firstNumber = nextNumber;

@@ -48,6 +48,11 @@ public final class CommitTimes implements CommandPort, CommandPort.AnswerHandler
     public record Tail(double percentile, long thresholdNs, int commits, int slow, Intervals intervals) {}
 
     @Override
+    public void begin() {
+        port.begin();
+    }
+
+    @Override
     public boolean offer(final long tag) {
         final long nowNs = clock.nanoTime();
         if (!port.offer(tag)) {

@@ -4,13 +4,13 @@ import io.balsa.bench.cluster.BenchCluster;
 import io.balsa.bench.cluster.ClusterSpec;
 import io.balsa.bench.cluster.ClusterWatch;
 import io.balsa.bench.cluster.ProcessCluster;
+import io.balsa.bench.measure.LoadSender;
+import io.balsa.bench.measure.LoadSpec;
+import io.balsa.bench.measure.LocalSender;
+import io.balsa.bench.measure.SentLoad;
 import io.balsa.bench.probe.Warmup;
 import io.balsa.bench.probe.WarmupRecord;
 import io.balsa.bench.profile.Profile;
-import io.balsa.bench.run.LoadSender;
-import io.balsa.bench.run.LoadSpec;
-import io.balsa.bench.run.LocalSender;
-import io.balsa.bench.run.SentLoad;
 import io.balsa.bench.run.WarmLoads;
 import io.balsa.compare.flames.ProfileEvent;
 import io.balsa.compare.flames.Profiler;
@@ -213,8 +213,8 @@ public final class LoadProfiler implements AutoCloseable {
     /** Returns the times of the commands; null if other machines sent them. */
     private @Nullable CommitTimes load(final LoadSpec load) throws IOException, InterruptedException {
         if (sender instanceof LocalSender local) {
-            final CommitTimes commits = new CommitTimes(local.port(), SystemNanoClock.INSTANCE);
-            check(local.sendThrough(commits, load));
+            final CommitTimes commits = new CommitTimes(local.ports().getFirst(), SystemNanoClock.INSTANCE);
+            check(new LocalSender(List.of(commits), 0).send(load, null));
             return commits;
         }
         check(sender.send(load, null));

@@ -7,9 +7,10 @@ import io.balsa.bench.cluster.ClusterSpec;
 import io.balsa.bench.cluster.ClusterWatch;
 import io.balsa.bench.cluster.ProcessCluster;
 import io.balsa.bench.cluster.Topology;
-import io.balsa.bench.failover.FailoverTrial;
 import io.balsa.bench.gate.AllocationGate;
 import io.balsa.bench.jmh.JmhSuite;
+import io.balsa.bench.measure.LoadSender;
+import io.balsa.bench.measure.LoadSpec;
 import io.balsa.bench.probe.HiccupProbe;
 import io.balsa.bench.probe.WarmupRecord;
 import io.balsa.bench.profile.BenchSetting;
@@ -69,7 +70,7 @@ public final class BenchRun {
     private final RunPlan plan;
     private final Progress progress;
     private final MachineLooks looks;
-    private final List<MeasuredLoad> loads = new ArrayList<>();
+    private final List<ObservedLoad> loads = new ArrayList<>();
     private final List<FailoverRecord> failovers = new ArrayList<>();
     private final List<MicroRecord> benchmarks = new ArrayList<>();
     private final List<String> problems = new ArrayList<>();
@@ -171,7 +172,7 @@ public final class BenchRun {
             return;
         }
         final List<String> missing = plan.missing(
-                loads.stream().map(load -> load.spec().name()).toList(), knee, failovers.size(), benchmarks.size());
+                loads.stream().map(load -> load.measured().load().name()).toList(), knee, failovers.size(), benchmarks.size());
         final List<String> told = new ArrayList<>(problems);
         told.add("the run did not finish" + (missing.isEmpty() ? "" : ": missing=" + String.join(", ", missing)));
         save(told);
@@ -288,32 +289,38 @@ public final class BenchRun {
         if (!plan.wantsLoads()) {
             return;
         }
-        try (LoadPhases phases = new LoadPhases(cluster, settings, directory, progress)) {
-            measured = new ClusterRecord(measured.form(), measured.nodes(), phases.warmUp());
+        try (LoadSender sender = LoadSender.open(cluster, settings, directory.nodes(), progress::tick);
+                ClusterWatch watch = cluster.watch()) {
+            final WarmLoads warm = WarmLoads.of(cluster, watch, sender, progress);
+            final NodeObserver observer = new NodeObserver(cluster, watch, sender, settings, directory, progress);
+            final WarmupRecord warmup = warm.warmUp(settings, LoadSpec.warmupOutstanding(settings), plan.warmupLoads());
+            measured = new ClusterRecord(measured.form(), measured.nodes(), warmup);
             for (final LoadSpec spec : plan.closedLoops()) {
                 if (RunPlan.isSingle(spec)) {
                     look("before " + spec.name());
-                    runLoad(phases, spec);
+                    runLoad(warm, observer, spec);
                     look("after " + spec.name());
                 } else {
-                    runLoad(phases, spec);
+                    runLoad(warm, observer, spec);
                 }
             }
             for (final LoadSpec spec : plan.openLoops()) {
-                runLoad(phases, spec);
+                runLoad(warm, observer, spec);
             }
             if (KneeSweep.isWanted(settings)) {
                 final KneeSweep sweep = new KneeSweep(settings, progress);
                 while (!sweep.isOver()) {
-                    knee = sweep.tryNext(phases);
+                    knee = sweep.tryNext(warm, observer);
                     saveUnfinished();
                 }
             }
+        } finally {
+            progress.reserve(0);
         }
     }
 
-    private void runLoad(final LoadPhases phases, final LoadSpec spec) throws IOException, InterruptedException {
-        final MeasuredLoad load = plan.isOptional(spec) ? phases.runOptional(spec) : phases.run(spec);
+    private void runLoad(final WarmLoads warm, final NodeObserver observer, final LoadSpec spec) throws IOException, InterruptedException {
+        final ObservedLoad load = warm.measure(spec, plan.isOptional(spec), observer::measure);
         loads.add(load);
         saveUnfinished();
         final LoadRecord record = load.toRecord(looks.all(), isHere());
@@ -321,13 +328,13 @@ public final class BenchRun {
         final WarmupRecord warmup = measured.warmup();
         progress.result(
                 numbers == null
-                        ? load.sent().rateText() + ", " + record.failureText()
-                        : load.sent().describe(spec.name())
+                        ? load.measured().sent().rateText() + ", " + record.failureText()
+                        : load.measured().sent().describe(spec.name())
                                 + Remarks.marks(numbers, warmup != null && warmup.remark() != null));
     }
 
     private void runFailovers(final ProcessCluster cluster) throws IOException, InterruptedException {
-        final FailoverTrial trial = new FailoverTrial(cluster, settings, directory);
+        final CheckedFailover trial = new CheckedFailover(cluster, settings, directory);
         for (int round = 1; round <= plan.kills(); round++) {
             progress.phase("leader killed under load, %d of %d".formatted(round, plan.kills()), plan.secondsPerKill());
             final FailoverRecord record = trial.run(round);
@@ -389,7 +396,7 @@ public final class BenchRun {
         return new StagesRecord(
                 StagesRecord.SCHEMA_VERSION,
                 loads.stream()
-                        .map(MeasuredLoad::stages)
+                        .map(ObservedLoad::stages)
                         .flatMap(stages -> Optional.ofNullable(stages).stream())
                         .toList());
     }

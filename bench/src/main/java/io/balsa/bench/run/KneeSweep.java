@@ -1,8 +1,12 @@
 package io.balsa.bench.run;
 
+import io.balsa.bench.measure.LoadSpec;
+import io.balsa.bench.measure.MeasuredLoad;
+import io.balsa.bench.measure.SentLoad;
 import io.balsa.bench.profile.BenchSetting;
 import io.balsa.bench.profile.BenchSettings;
 import io.balsa.bench.result.KneeRecord;
+import io.balsa.bench.result.RunDirectory;
 import io.balsa.compare.platform.Progress;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -61,11 +65,11 @@ final class KneeSweep {
      * @throws IOException if raw latencies cannot be written
      * @throws InterruptedException if the thread is interrupted
      */
-    KneeRecord tryNext(final LoadPhases phases) throws IOException, InterruptedException {
+    KneeRecord tryNext(final WarmLoads warm, final NodeObserver observer) throws IOException, InterruptedException {
         final int rate = search.next().orElseThrow();
         final String name = "knee-" + (steps.size() + 1) + "-" + rate;
-        final KneeRecord.Step step =
-                stepOf(phases.run(LoadSpec.open(name, settings, rate, settings.seconds(BenchSetting.KNEE_SECONDS))));
+        final LoadSpec load = LoadSpec.open(name, settings, rate, settings.seconds(BenchSetting.KNEE_SECONDS));
+        final KneeRecord.Step step = stepOf(warm.measure(load, false, observer::measure).measured());
         steps.add(step);
         progress.result(tell(step));
         search.onTried(step.kept());
@@ -84,13 +88,13 @@ final class KneeSweep {
 
     private KneeRecord.Step stepOf(final MeasuredLoad load) {
         final SentLoad sent = load.sent();
-        final Histogram response = sent.latencies(load.spec().name());
+        final Histogram response = load.latencies();
         final @Nullable String failure = sent.shortfall();
         final @Nullable Long latencyNs =
                 response.getTotalCount() == 0 ? null : response.getValueAtPercentile(percentile);
         final boolean kept = failure == null && latencyNs != null && latencyNs <= objectiveNs;
         return new KneeRecord.Step(
-                load.spec().ratePerSecond(), sent.commandsPerSecond(), latencyNs, kept, failure, load.hlog());
+                load.load().ratePerSecond(), sent.commandsPerSecond(), latencyNs, kept, failure, RunDirectory.hlog(load.load().name()));
     }
 
     private String tell(final KneeRecord.Step step) {

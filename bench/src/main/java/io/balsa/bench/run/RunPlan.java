@@ -1,6 +1,7 @@
 package io.balsa.bench.run;
 
 import io.balsa.bench.jmh.JmhSuite;
+import io.balsa.bench.measure.LoadSpec;
 import io.balsa.bench.probe.Warmup;
 import io.balsa.bench.profile.BenchSetting;
 import io.balsa.bench.profile.BenchSettings;
@@ -65,6 +66,17 @@ record RunPlan(
     /** Returns the duration of a load. An optional rate may be tried twice. */
     static double secondsOf(final LoadSpec spec, final boolean isOptional) {
         return (isOptional ? 2 : 1) * (spec.totalSeconds() + COLLECT_SECONDS);
+    }
+
+    /** Returns the loads that take turns in the warm-up, beside the largest closed loop. */
+    List<LoadSpec> warmupLoads() {
+        final List<LoadSpec> others = new ArrayList<>(closedLoops);
+        others.removeIf(load -> load.outstanding() == LoadSpec.warmupOutstanding(settings));
+        others.addAll(openLoops);
+        if (KneeSweep.isWanted(settings)) {
+            others.add(LoadSpec.open("knee", settings, settings.integer(BenchSetting.KNEE_FROM), 0));
+        }
+        return others;
     }
 
     boolean wantsLoads() {

@@ -2,6 +2,11 @@ package io.balsa.bench.run;
 
 import io.balsa.bench.cluster.BenchCluster;
 import io.balsa.bench.cluster.ClusterWatch;
+import io.balsa.bench.load.Arrivals;
+import io.balsa.bench.measure.LoadSender;
+import io.balsa.bench.measure.LoadSpec;
+import io.balsa.bench.measure.MeasuredLoad;
+import io.balsa.bench.measure.SentLoad;
 import io.balsa.bench.probe.Warmup;
 import io.balsa.bench.probe.WarmupRecord;
 import io.balsa.bench.profile.BenchSettings;
@@ -96,41 +101,54 @@ public final class WarmLoads {
 
     @FunctionalInterface
     interface Measurement {
-        MeasuredLoad take(LoadSpec load) throws IOException, InterruptedException;
+        ObservedLoad take(LoadSpec load) throws IOException, InterruptedException;
+    }
+
+    /**
+     * Measures a load on warm code.
+     *
+     * <p>An optional rate may be above the capacity. If it is missed, it gets a second try if the miss may have another cause: a stall,
+     * because the cluster has been faster before, or the bound, because the cluster is far faster than was known.
+     */
+    ObservedLoad measure(final LoadSpec load, final boolean isOptional, final Measurement measurement)
+            throws IOException, InterruptedException {
+        progress.phase(load.name() + ": " + describe(load), RunPlan.secondsOf(load, isOptional));
+        final double known = highestRate;
+        final ObservedLoad first = measureWarm(isOptional ? bounded(load) : load, measurement);
+        if (!first.measured().isAboveCapacity() || (load.ratePerSecond() > known && highestRate < 2 * known)) {
+            return first;
+        }
+        progress.result(first.measured().sent().shortfall() + "; trying once more");
+        return measureWarm(bounded(load), measurement);
+    }
+
+    private static String describe(final LoadSpec load) {
+        final Arrivals arrivals = load.arrivals();
+        return arrivals == null
+                ? "%,d outstanding".formatted(load.outstanding())
+                : "%,d per second%s"
+                        .formatted(load.ratePerSecond(), arrivals.kind() == Arrivals.Kind.POISSON ? ", Poisson" : "");
     }
 
     /**
      * Sends a load until the compiler is idle, and measures it. If the compiler resumes its work, the measurement is repeated. All that
      * extra time counts toward the limit of the warm-up. A load that has failed is never repeated.
      */
-    MeasuredLoad measure(final LoadSpec load, final Measurement measurement) throws IOException, InterruptedException {
+    private ObservedLoad measureWarm(final LoadSpec load, final Measurement measurement)
+            throws IOException, InterruptedException {
         for (int attempt = 1; ; attempt++) {
             rehearse(load);
-            final MeasuredLoad measured = measurement.take(load);
+            final ObservedLoad observed = measurement.take(load);
+            final MeasuredLoad measured = observed.measured();
             highestRate = Math.max(highestRate, measured.sent().commandsPerSecond());
-            if (!Warmup.isCold(measured.processes().compilerShare())
+            if (!Warmup.isCold(measured.compilerShare())
                     || measured.sent().shortfall() != null
                     || attempt == ATTEMPTS
                     || !trySpend(load.totalSeconds())) {
-                return measured;
+                return observed;
             }
             progress.result("the compiler was still working, so the load is repeated");
         }
-    }
-
-    /**
-     * Measures an open loop whose rate may be above the capacity. A missed rate gets a second try if the miss may have another cause:
-     * a stall, because the cluster has been faster before, or the bound, because the cluster is far faster than was known.
-     */
-    MeasuredLoad measureOptional(final LoadSpec load, final Measurement measurement)
-            throws IOException, InterruptedException {
-        final double known = highestRate;
-        final MeasuredLoad first = measure(bounded(load), measurement);
-        if (!first.isAboveCapacity() || (load.ratePerSecond() > known && highestRate < 2 * known)) {
-            return first;
-        }
-        progress.result(first.sent().shortfall() + "; trying once more");
-        return measure(bounded(load), measurement);
     }
 
     private LoadSpec bounded(final LoadSpec load) {

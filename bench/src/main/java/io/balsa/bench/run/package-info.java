@@ -4,11 +4,10 @@
  * <pre>
  *   {@link io.balsa.bench.run.BenchRun}
  *     MachineLooks     probes, several times
- *     LoadPhases       warm-up, closed loops, open loops
- *       LoadMeter      measures one; also for the turns of a comparison, and for other systems
- *       LoadSender     sends them: LocalSender in this JVM, or LoadProcesses in others
+ *     WarmLoads        warms the cluster up for each load
+ *     NodeObserver     measures a load with measure/, and adds what the nodes report
  *     KneeSweep        open loops at increasing rates, until an objective is missed
- *     failover/        kills the leader
+ *     CheckedFailover  kills the leader, and checks the store
  *     jmh/             benchmarks of single stages
  *     result/, report/ files and page
  * </pre>

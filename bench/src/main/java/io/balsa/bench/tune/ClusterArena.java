@@ -2,14 +2,14 @@ package io.balsa.bench.tune;
 
 import io.balsa.bench.cluster.ClusterSpec;
 import io.balsa.bench.cluster.Leftovers;
+import io.balsa.bench.measure.LoadSpec;
+import io.balsa.bench.measure.MeasuredLoad;
 import io.balsa.bench.probe.Warmup;
 import io.balsa.bench.profile.BenchSetting;
 import io.balsa.bench.profile.Profile;
 import io.balsa.bench.result.RunDirectory;
-import io.balsa.bench.run.LoadSpec;
 import io.balsa.bench.turns.ClusterArm;
 import io.balsa.bench.turns.StartedArm;
-import io.balsa.bench.turns.Turn;
 import io.balsa.bench.turns.TurnRemarks;
 import io.balsa.client.ClientException;
 import io.balsa.compare.platform.Progress;
@@ -50,7 +50,6 @@ final class ClusterArena implements Arena, AutoCloseable {
     private static final double REQUIRED_SHARE = 0.9;
 
     private static final double TAIL = 99.9;
-    private static final double NS_PER_US = 1e3;
     private static final double NS_PER_SECOND = 1e9;
 
     private final SearchSpace space;
@@ -83,7 +82,7 @@ final class ClusterArena implements Arena, AutoCloseable {
     record Calibration(TrialLoad load, double capacity, double warmupSeconds, double overheadSeconds) {}
 
     /** The loads of a trial. */
-    private record Loads(Turn closed, Turn open, ProcessUse use) {}
+    private record Loads(MeasuredLoad closed, MeasuredLoad open, ProcessUse use) {}
 
     /**
      * @param files directory for raw latencies and the output of the nodes
@@ -252,10 +251,10 @@ final class ClusterArena implements Arena, AutoCloseable {
             final StartedArm arm, final TrialLoad lengths, final String name, final @Nullable RunDirectory into)
             throws IOException, InterruptedException {
         final ProcessUse before = arm.use();
-        final Turn closed = arm.measure(lengths.closed(name + "-closed"), into);
+        final MeasuredLoad closed = arm.measure(lengths.closed(name + "-closed"), into);
         final int safe = TuneRun.defaultRate(closed.sent().commandsPerSecond());
         final int rate = into != null ? ratePerSecond : ratePerSecond == 0 ? safe : Math.min(ratePerSecond, 2 * safe);
-        final Turn open = arm.measure(lengths.open(name + "-open", rate), into);
+        final MeasuredLoad open = arm.measure(lengths.open(name + "-open", rate), into);
         return new Loads(closed, open, arm.use().since(before));
     }
 
@@ -318,7 +317,7 @@ final class ClusterArena implements Arena, AutoCloseable {
         return candidate.changes().isEmpty() ? phase == Phase.CONFIRM && !isRateStated : phase == Phase.SCREEN;
     }
 
-    static Figures figures(final Turn closed, final Turn open, final boolean mayMissRate) {
+    static Figures figures(final MeasuredLoad closed, final MeasuredLoad open, final boolean mayMissRate) {
         final boolean isBehind =
                 open.sent().commandsPerSecond() < REQUIRED_SHARE * open.load().ratePerSecond();
         final Histogram response = (isBehind && !mayMissRate ? open.sustained() : open).latencies();
@@ -327,7 +326,7 @@ final class ClusterArena implements Arena, AutoCloseable {
                 response.getValueAtPercentile(50),
                 response.getValueAtPercentile(99),
                 response.getValueAtPercentile(TAIL),
-                open.perCommand(open.nodes().cpuNs()) / NS_PER_US);
+                open.nodeMicrosPerCommand());
     }
 
     @Override

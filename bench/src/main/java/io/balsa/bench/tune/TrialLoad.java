@@ -1,7 +1,7 @@
 package io.balsa.bench.tune;
 
 import io.balsa.bench.load.Arrivals;
-import io.balsa.bench.run.LoadSpec;
+import io.balsa.bench.measure.LoadSpec;
 
 /**
  * The load of a trial.

@@ -1,10 +1,11 @@
 package io.balsa.bench.turns;
 
 import io.balsa.bench.cluster.ProcessCluster;
+import io.balsa.bench.measure.LoadSpec;
+import io.balsa.bench.measure.MeasuredLoad;
 import io.balsa.bench.probe.Warmup;
 import io.balsa.bench.probe.WarmupRecord;
 import io.balsa.bench.profile.BenchSettings;
-import io.balsa.bench.run.LoadSpec;
 import io.balsa.compare.platform.Progress;
 import io.balsa.rig.machine.ProcessUse;
 import java.io.IOException;
@@ -26,7 +27,7 @@ public final class ClusterTurns extends TurnEngine<StartedArm> {
     private final Path dataPlace;
     private final Progress progress;
     private final TurnRemarks remarks = new TurnRemarks();
-    private BiConsumer<String, Turn> listener = (arm, turn) -> {};
+    private BiConsumer<String, MeasuredLoad> listener = (arm, turn) -> {};
     private boolean isWarming;
 
     /**
@@ -102,11 +103,11 @@ public final class ClusterTurns extends TurnEngine<StartedArm> {
     }
 
     /** Reports all later turns, also those of a warm-up, with the name of their arm. */
-    public void watch(final BiConsumer<String, Turn> turns) {
+    public void watch(final BiConsumer<String, MeasuredLoad> turns) {
         listener = turns;
     }
 
-    private void onTurn(final String arm, final Turn turn) {
+    private void onTurn(final String arm, final MeasuredLoad turn) {
         listener.accept(arm, turn);
         if (!isWarming) {
             remarks.add(arm, turn);

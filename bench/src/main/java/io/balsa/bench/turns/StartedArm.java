@@ -4,12 +4,14 @@ import io.balsa.bench.cluster.ClusterUsage;
 import io.balsa.bench.cluster.ClusterWatch;
 import io.balsa.bench.cluster.Leftovers;
 import io.balsa.bench.cluster.ProcessCluster;
+import io.balsa.bench.measure.LoadMain;
+import io.balsa.bench.measure.LoadMeter;
+import io.balsa.bench.measure.LoadSpec;
+import io.balsa.bench.measure.MeasuredLoad;
+import io.balsa.bench.measure.SentLoad;
+import io.balsa.bench.measure.Usage;
 import io.balsa.bench.profile.BenchSettings;
 import io.balsa.bench.result.RunDirectory;
-import io.balsa.bench.run.LoadMain;
-import io.balsa.bench.run.LoadMeter;
-import io.balsa.bench.run.LoadSpec;
-import io.balsa.bench.run.SentLoad;
 import io.balsa.bench.stages.StageBreakdown;
 import io.balsa.bench.stages.StagePart;
 import io.balsa.compare.environment.Environment;
@@ -19,10 +21,12 @@ import io.balsa.node.StageSample;
 import io.balsa.rig.JavaProgram;
 import io.balsa.rig.machine.ProcessUse;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.HdrHistogram.Histogram;
@@ -41,7 +45,7 @@ public final class StartedArm implements TurnEngine.Participant {
     private final LoadMain.Started client;
     private final LoadMeter meter;
     private final BenchSettings settings;
-    private final Consumer<Turn> onMeasured;
+    private final Consumer<MeasuredLoad> onMeasured;
     private ClusterWatch watch;
 
     /** Starts the client of a running cluster. The caller closes the cluster if this constructor fails. */
@@ -50,7 +54,7 @@ public final class StartedArm implements TurnEngine.Participant {
             final ProcessCluster cluster,
             final BenchSettings settings,
             final Runnable tick,
-            final Consumer<Turn> onMeasured)
+            final Consumer<MeasuredLoad> onMeasured)
             throws IOException, InterruptedException {
         name = arm.name();
         this.cluster = cluster;
@@ -61,7 +65,7 @@ public final class StartedArm implements TurnEngine.Participant {
                 JavaProgram.of(LoadMain.class).withJava(nodes.java()).withClassPath(nodes.classPath());
         client = LoadMain.start(cluster, program, arm.clientFlags(), settings, arm.logs(), tick);
         watch = cluster.watch();
-        meter = new LoadMeter(cluster::use, cluster.topology().hosts().isEmpty(), tick);
+        meter = new LoadMeter(this::usage, cluster.topology().hosts().isEmpty(), tick);
     }
 
     @Override
@@ -114,34 +118,34 @@ public final class StartedArm implements TurnEngine.Participant {
      * @param files directory for the raw latencies; null to write none
      * @throws IllegalStateException if a command failed or got no answer
      */
-    public Turn measure(final LoadSpec load, final @Nullable RunDirectory files)
+    public MeasuredLoad measure(final LoadSpec load, final @Nullable RunDirectory files)
             throws IOException, InterruptedException {
-        final ClusterUsage before = ClusterUsage.of(watch.awaitLeader(LEADER_TIMEOUT), false);
-        final LoadMeter.Measured<?> measured = meter.measureWhole(
-                client.sender(), load, files == null ? null : files.path().resolve(RunDirectory.hlog(load.name())));
-        final SentLoad sent = measured.sent();
+        final MeasuredLoad turn = meter.measureWhole(
+                this::send, load, files == null ? null : files.path().resolve(RunDirectory.hlog(load.name())));
+        onMeasured.accept(turn);
+        return turn;
+    }
+
+    /** Reports a failure before the meter waits for a leader. */
+    private SentLoad send(final LoadSpec load, final @Nullable Path hlog, final CompletableFuture<?> end)
+            throws IOException, InterruptedException {
+        final SentLoad sent = client.sender().send(load, hlog, end);
         if (sent.failure() != null) {
             throw new IllegalStateException(load.name() + sent.outcomes().suffix() + ": " + sent.failure());
         }
-        final ClusterUsage used =
-                ClusterUsage.of(watch.awaitLeader(LEADER_TIMEOUT), false).since(before);
-        final Turn turn = new Turn(
-                load,
-                sent,
-                used,
-                measured.use(),
-                measured.disturbance(),
-                measured.window().measureFromNs());
-        onMeasured.accept(turn);
-        return turn;
+        return sent;
+    }
+
+    private Usage usage() {
+        return new Usage(ClusterUsage.of(watch.awaitLeader(LEADER_TIMEOUT), false), cluster.use(), 0);
     }
 
     /**
      * Returns the mean time of a command in each stage, in nanoseconds; empty if the leader has timed too few commands.
      */
-    public Map<String, Double> stages(final List<Turn> turns) {
+    public Map<String, Double> stages(final List<MeasuredLoad> turns) {
         final List<StageSample> samples = turns.stream()
-                .map(turn -> turn.nodes().leaderId())
+                .map(turn -> turn.used().nodes().leaderId())
                 .distinct()
                 .flatMap(leaderId -> cluster.stageTimes(leaderId).stream())
                 .flatMap(file -> file.samples().stream())
@@ -155,7 +159,7 @@ public final class StartedArm implements TurnEngine.Participant {
             final Histogram sampled = LatencyHistogram.create();
             turns.stream()
                     .dropWhile(turn -> !turn.covers(firstNs))
-                    .map(Turn::latencies)
+                    .map(MeasuredLoad::latencies)
                     .forEach(sampled::add);
             stages.put(
                     OUTSIDE,

@@ -1,6 +1,7 @@
 package io.balsa.bench.turns;
 
 import io.balsa.bench.load.Outcomes;
+import io.balsa.bench.measure.MeasuredLoad;
 import io.balsa.bench.probe.Disturbance;
 import io.balsa.bench.probe.Warmup;
 import io.balsa.bench.probe.WarmupRecord;
@@ -29,10 +30,10 @@ public final class TurnRemarks {
     }
 
     /** Adds a measured turn. */
-    public void add(final String arm, final Turn turn) {
+    public void add(final String arm, final MeasuredLoad turn) {
         outcomes.merge(arm, turn.sent().outcomes(), Outcomes::plus);
         Stream.ofNullable(turn.disturbance()).forEach(disturbances::add);
-        measured = measured.plus(turn.processes());
+        measured = measured.plus(turn.used().processes());
     }
 
     /** Returns the remarks, one line each. */

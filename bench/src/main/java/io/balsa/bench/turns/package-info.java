@@ -6,7 +6,7 @@
  *   {@link io.balsa.bench.turns.TurnEngine}       starts clusters of any system, warms them up, and runs the rounds
  *   {@link io.balsa.bench.turns.ClusterTurns}     the engine for Balsa under the workload of a profile
  *     {@link io.balsa.bench.turns.StartedArm}     one start of a {@link io.balsa.bench.turns.ClusterArm}: nodes and client
- *       run.LoadProcesses       the client's JVM, with the classes of the arm
+ *       measure.LoadProcesses   the client's JVM, with the classes of the arm
  * </pre>
  */
 @NullMarked

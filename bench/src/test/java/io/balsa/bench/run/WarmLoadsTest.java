@@ -3,8 +3,13 @@ package io.balsa.bench.run;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.bench.cluster.ClusterUsage;
 import io.balsa.bench.load.Arrivals;
 import io.balsa.bench.load.Outcomes;
+import io.balsa.bench.measure.LoadSpec;
+import io.balsa.bench.measure.MeasuredLoad;
+import io.balsa.bench.measure.SentLoad;
+import io.balsa.bench.measure.Usage;
 import io.balsa.bench.profile.BenchSettings;
 import io.balsa.compare.fork.LatencyHistogram;
 import io.balsa.compare.platform.Progress;
@@ -15,7 +20,6 @@ import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -52,10 +56,10 @@ class WarmLoadsTest {
     void shouldRepeatAColdLoadWithinTheLimit(final String limit, final int cold, final int expected) throws Exception {
         warm.warmUp(BenchSettings.of(Map.of("warmup.limit.seconds", limit)), 256, List.of());
 
-        warm.measure(OPEN, load -> {
+        warm.measure(OPEN, false, load -> {
             assertThat(slices.get(OPEN.name())).isGreaterThan(6);
             final ProcessUse used = new ProcessUse(100, measurements++ < cold ? 59 : 1);
-            return new MeasuredLoad(OPEN, 0, SENT, Optional.empty(), null, used, List.of(), Map.of(), "", null);
+            return observed(OPEN, SENT, used);
         });
 
         assertThat(measurements).isEqualTo(expected);
@@ -90,16 +94,19 @@ class WarmLoadsTest {
             throws Exception {
         warm.warmUp(BenchSettings.of(Map.of("warmup.seconds", "1")), 256, List.of());
 
-        final MeasuredLoad measured =
-                warm.measureOptional(new LoadSpec("open", 0, Arrivals.constant(rate), 1, 4), load -> {
+        final MeasuredLoad measured = warm.measure(new LoadSpec("open", 0, Arrivals.constant(rate), 1, 4), true, load -> {
                     final SentLoad sent =
                             measurements++ == 0 ? sent(achieved, failure, "missed") : sent(rate, null, null);
-                    return new MeasuredLoad(
-                            load, 0, sent, Optional.empty(), null, ProcessUse.NONE, List.of(), Map.of(), "", null);
-                });
+                    return observed(load, sent, ProcessUse.NONE);
+                }).measured();
 
         assertThat(measurements).isEqualTo(tries);
         assertThat(measured.isAboveCapacity()).isEqualTo(isAbove);
+    }
+
+    private static ObservedLoad observed(final LoadSpec load, final SentLoad sent, final ProcessUse used) {
+        final Usage usage = new Usage(new ClusterUsage(1, 0, Map.of(), 0, 0), used, 0);
+        return new ObservedLoad(new MeasuredLoad(load, sent, usage, 1, null, 0), 0, List.of(), Map.of(), null);
     }
 
     private static SentLoad sent(final double rate, final String failure, final String shortfall) {

@@ -7,13 +7,14 @@ import io.balsa.bench.cluster.ClusterSpec;
 import io.balsa.bench.cluster.ClusterUsage;
 import io.balsa.bench.cluster.Leftovers;
 import io.balsa.bench.load.Outcomes;
+import io.balsa.bench.measure.LoadSpec;
+import io.balsa.bench.measure.MeasuredLoad;
+import io.balsa.bench.measure.SentLoad;
+import io.balsa.bench.measure.Usage;
 import io.balsa.bench.profile.Profile;
 import io.balsa.bench.result.RunDirectory;
-import io.balsa.bench.run.LoadSpec;
-import io.balsa.bench.run.SentLoad;
 import io.balsa.bench.turns.ClusterArm;
 import io.balsa.bench.turns.ColdProfile;
-import io.balsa.bench.turns.Turn;
 import io.balsa.compare.fork.LatencyHistogram;
 import io.balsa.compare.platform.Progress;
 import io.balsa.kv.tools.NodeProfile;
@@ -112,7 +113,7 @@ class ClusterArenaTest {
     void shouldCountAMissedRateAsItsLatencyOnlyWhenAllowed() {
         final Histogram late = LatencyHistogram.create();
         late.recordValue(900_000_000);
-        final Turn behind = new Turn(
+        final MeasuredLoad behind = new MeasuredLoad(
                 TrialLoad.shortest(1).open("open", 1_000),
                 new SentLoad(
                         800,
@@ -123,8 +124,8 @@ class ClusterArenaTest {
                         Map.of("open", LatencyHistogram.encode(late)),
                         null,
                         "rate missed"),
-                new ClusterUsage(1, 0, Map.of(), 0, 0),
-                ProcessUse.NONE,
+                new Usage(new ClusterUsage(1, 0, Map.of(), 0, 0), ProcessUse.NONE, 0),
+                1,
                 null,
                 0);
 
@@ -141,7 +142,7 @@ class ClusterArenaTest {
 
         try (TrialJvms jvms = jvms(profile)) {
             for (int launch = 0; launch < 2; launch++) {
-                final Turn turn = jvms.run(new NodeProfile(List.of(), nodes), arm -> arm.measure(LOAD, null));
+                final MeasuredLoad turn = jvms.run(new NodeProfile(List.of(), nodes), arm -> arm.measure(LOAD, null));
 
                 assertThat(turn.sent().commandsPerSecond()).isPositive();
             }

@@ -3,8 +3,8 @@ package io.balsa.bench.turns;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.bench.cluster.ClusterSpec;
+import io.balsa.bench.measure.LoadSpec;
 import io.balsa.bench.profile.Profile;
-import io.balsa.bench.run.LoadSpec;
 import io.balsa.compare.platform.Progress;
 import io.balsa.testing.OnlyOnLinux;
 import io.balsa.testing.Thorough;

@@ -1,42 +1,40 @@
 package io.balsa.bench.peers.trial;
 
-import io.balsa.bench.failover.LeaderKill;
+import io.balsa.bench.load.Arrivals;
 import io.balsa.bench.load.CountedLoop;
-import io.balsa.bench.load.LoadWindow;
-import io.balsa.bench.load.RunningLoad;
+import io.balsa.bench.measure.FailoverTrial;
+import io.balsa.bench.measure.LoadSpec;
 import io.balsa.bench.peers.system.EventSystem;
 import io.balsa.bench.peers.system.PeerClient;
 import io.balsa.bench.peers.system.PeerSetup;
 import io.balsa.bench.peers.system.PeerSystem;
 import io.balsa.bench.peers.system.StoreLoad;
 import io.balsa.bench.peers.system.StoreSystem;
-import io.balsa.bench.stats.LatencyTrack;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 
 /** Decides what happens to a cluster during a load: nothing, a kill, a restart, a {@link GroupCase}, or an event of the system. */
 final class Events {
     private static final long BYTES_PER_MEGABYTE = 1 << 20;
-    private static final long FAILOVER_PATIENCE_SECONDS = 60;
+    private static final int FAILOVER_TIMEOUT_SECONDS = 60;
     private static final int PAUSED_TIMEOUTS = 4;
 
     private final PeerSystem system;
     private final TrialNodes nodes;
-    private final TrialLoads meter;
+    private final TrialClients clients;
     private final TrialPlan plan;
     private final MemoryLimit memory;
     private final GroupEvents groups;
 
-    Events(final PeerSystem system, final TrialNodes nodes, final TrialLoads meter, final TrialPlan plan) {
+    Events(final PeerSystem system, final TrialNodes nodes, final TrialClients clients, final TrialPlan plan) {
         this.system = system;
         this.nodes = nodes;
-        this.meter = meter;
+        this.clients = clients;
         this.plan = plan;
         memory = new MemoryLimit(nodes, plan.memoryMegabytes());
-        groups = new GroupEvents(system, nodes, meter, plan.seconds());
+        groups = new GroupEvents(system, nodes, clients, plan.seconds());
     }
 
     /** Starts the cluster. */
@@ -72,26 +70,26 @@ final class Events {
             return cold(load, round);
         }
         if (event != null) {
-            return meter.measure(load, round, notes -> ((EventSystem) system).cause(event, nodes, notes));
+            return clients.measure(load, round, notes -> ((EventSystem) system).cause(event, nodes, notes));
         }
         if (load.groupCase() != null) {
             return groups.measure(load, round, victim);
         }
         if (!load.kills()) {
-            return meter.measure(load, round, notes -> {});
+            return clients.measure(load, round, notes -> {});
         }
         if (load.killsLeader() && load.store() != null) {
-            final LoadFigures figures = meter.measure(load, round, notes -> nodes.kill(victim));
+            final LoadFigures figures = clients.measure(load, round, notes -> nodes.kill(victim));
             nodes.start(victim);
             return figures;
         }
-        meter.disconnect();
+        clients.disconnect();
         return load.killsLeader() ? failover(load) : recovery(load);
     }
 
     /** Measures from the first answer on. The client's process has warmed up before, so only the nodes run new code. */
     private LoadFigures cold(final PeerLoad load, final int round) throws IOException, InterruptedException {
-        meter.disconnect();
+        clients.disconnect();
         if (PeerLoad.NEW_CLUSTER.equals(load.event())) {
             nodes.renew();
             nodes.startAll();
@@ -99,7 +97,7 @@ final class Events {
             return LoadFigures.ofFailure(load, "the same node leads again after it was stopped");
         }
         send(load, 1);
-        return meter.measure(load, round, notes -> {});
+        return clients.measure(load, round, notes -> {});
     }
 
     /** Stops the leader until the others have elected a new one. It then goes on as a follower, so no node is missing or new. */
@@ -122,30 +120,21 @@ final class Events {
         }
     }
 
-    /** Measures the time from the kill of the leader to the first answer to a later command. Failed commands are not sent again. */
     private LoadFigures failover(final PeerLoad load) throws IOException, InterruptedException {
-        try (OpenClients clients = new OpenClients(system, nodes.setup(), load.commandBytes())) {
-            final PeerClient client = clients.all().get(0);
-            final int leader = client.leader();
-            final LeaderKill kill = new LeaderKill(client);
-            final LoadWindow window = LoadWindow.of(
-                    System.nanoTime(),
-                    Math.round(plan.warmupSeconds() * 1e9),
-                    TimeUnit.SECONDS.toNanos(FAILOVER_PATIENCE_SECONDS),
-                    0);
-            try (RunningLoad running = kill.start(load.ratePerSecond(), window, LatencyTrack.unread())) {
-                running.await(window.measureFromNs());
-                kill.kill(() -> nodes.kill(leader));
-                kill.awaitRecovery(running);
-            }
-            final Long recoveryNs = kill.recoveryNs();
-            return recoveryNs != null
-                    ? LoadFigures.ofRecovery(load, recoveryNs, 0)
-                    : LoadFigures.ofFailure(
-                            load,
-                            "timed out waiting for an answer after the leader was killed: seconds="
-                                    + FAILOVER_PATIENCE_SECONDS);
-        }
+        final PeerClient client = clients.connect(load);
+        final int leader = client.leader();
+        final double before = plan.warmupSeconds();
+        final LoadSpec spec = new LoadSpec(
+                load.key(), 0, Arrivals.constant(load.ratePerSecond()), before, FAILOVER_TIMEOUT_SECONDS, 0, true);
+        final Long recoveryNs = FailoverTrial.run(client, spec, before, () -> leader, nodes::kill, null)
+                .recoveryNs();
+        clients.disconnect();
+        return recoveryNs != null
+                ? LoadFigures.ofRecovery(load, recoveryNs, 0)
+                : LoadFigures.ofFailure(
+                        load,
+                        "timed out waiting for an answer after the leader was killed: seconds="
+                                + FAILOVER_TIMEOUT_SECONDS);
     }
 
     /**

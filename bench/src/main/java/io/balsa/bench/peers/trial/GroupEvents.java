@@ -35,16 +35,16 @@ final class GroupEvents {
 
     private final PeerSystem system;
     private final TrialNodes nodes;
-    private final TrialLoads meter;
+    private final TrialClients clients;
     private final double seconds;
 
     /** Whether the running cluster has only created its groups. */
     private boolean isUnused;
 
-    GroupEvents(final PeerSystem system, final TrialNodes nodes, final TrialLoads meter, final double seconds) {
+    GroupEvents(final PeerSystem system, final TrialNodes nodes, final TrialClients clients, final double seconds) {
         this.system = system;
         this.nodes = nodes;
-        this.meter = meter;
+        this.clients = clients;
         this.seconds = seconds;
     }
 
@@ -52,8 +52,8 @@ final class GroupEvents {
             throws IOException, InterruptedException {
         return switch (Objects.requireNonNull(load.groupCase())) {
             case FLOOD, SLOW -> besideBadGroup(load, round);
-            case IDLE -> idle(load, meter.port(load));
-            case KILL -> kill(load, victim, meter.port(load));
+            case IDLE -> idle(load, clients.port(load));
+            case KILL -> kill(load, victim, clients.port(load));
             case RETURN -> whileHostReturns(load, round, victim);
             case CREATE -> LoadFigures.ofRecovery(load, createNs(load), 0);
             case RESTART -> {
@@ -64,7 +64,7 @@ final class GroupEvents {
             case COLLECTION -> {
                 takeNewCluster(load);
                 try (PeerClient client = system.connect(nodes.setup(), load.commandBytes())) {
-                    yield new CollectionMeter(client, () -> CollectorState.read(nodes.setup()), meter::use)
+                    yield new CollectionMeter(client, () -> CollectorState.read(nodes.setup()), clients::use)
                             .measure(load, CollectionMeter.INTERVAL, CollectionMeter.LIMIT);
                 }
             }
@@ -73,7 +73,7 @@ final class GroupEvents {
 
     private LoadFigures besideBadGroup(final PeerLoad load, final int round) throws IOException, InterruptedException {
         try (BadGroup bad = new BadGroup(nodes.setup(), load.commandBytes(), load.groupCase() == GroupCase.SLOW)) {
-            final LoadFigures figures = meter.measure(load, round, notes -> {});
+            final LoadFigures figures = clients.measure(load, round, notes -> {});
             bad.check();
             return figures;
         }
@@ -109,9 +109,9 @@ final class GroupEvents {
             CountedLoop.send(writer, MISSED_COMMANDS, MISSED_OUTSTANDING);
         }
         // The search for the new leaders belongs to the kill, not to the return.
-        everyGroupNs(meter.port(load));
+        everyGroupNs(clients.port(load));
         final MissedEntries missed = MissedEntries.of(nodes.setup(), node);
-        return meter.measure(load, round, notes -> {
+        return clients.measure(load, round, notes -> {
             final long startNs = System.nanoTime();
             nodes.start(node);
             missed.awaitApplied();
@@ -134,7 +134,7 @@ final class GroupEvents {
     }
 
     private long createNs(final PeerLoad load) throws IOException {
-        meter.disconnect();
+        clients.disconnect();
         nodes.renew();
         isUnused = true;
         return startNs(load);

@@ -1,5 +1,6 @@
 package io.balsa.bench.peers.trial;
 
+import io.balsa.bench.measure.MeasuredLoad;
 import io.balsa.bench.probe.Warmup;
 import io.balsa.bench.stats.LatencySummary;
 import io.balsa.compare.fork.LatencyHistogram;
@@ -9,7 +10,9 @@ import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The results of one load on one system in one round. If the load killed nodes, the latency is the time until a new command was answered.
+ * A row of {@code peers.json}: one case of the plan on one system in one round.
+ *
+ * <p>If the load killed nodes, the latency is the time until a new command was answered.
  * This time starts when the leader is killed, or when all nodes are restarted. For such a load, the rate and the processor times
  * are 0, and the shares are unknown. A kill in a store has the figures of an open loop. An idle cluster has other meanings,
  * see {@link #ofIdle}.
@@ -52,41 +55,52 @@ public record LoadFigures(
                 && Warmup.isCold(compilerShare);
     }
 
+    /** Returns the row of a measured load, with the latencies that count. */
+    static LoadFigures of(
+            final PeerLoad load,
+            final MeasuredLoad measured,
+            final Histogram latencies,
+            final String hlog,
+            final Map<String, Double> facts) {
+        return new LoadFigures(
+                load,
+                measured.sent().shortfall(),
+                measured.sent().commandsPerSecond(),
+                latencies.getTotalCount() == 0 ? null : LatencySummary.of(latencies),
+                measured.nodeMicrosPerCommand(),
+                measured.clientMicrosPerCommand(),
+                measured.refusedShare(),
+                measured.othersShare(),
+                0,
+                hlog,
+                measured.compilerShare(),
+                null,
+                facts);
+    }
+
     /**
      * Returns the results of a load that killed nodes.
      *
      * @param recoveryNs time from the kill of the leader, or from the restart of all nodes, until a new command was answered
      */
     static LoadFigures ofRecovery(final PeerLoad load, final long recoveryNs, final long nodeBytes) {
-        final Histogram once = LatencyHistogram.create();
-        LatencyHistogram.record(once, recoveryNs);
-        return new LoadFigures(
-                load, null, 0, LatencySummary.of(once), 0, 0, null, null, nodeBytes, "", null, null, Map.of());
+        return ofIdle(load, recoveryNs, 0, nodeBytes);
+    }
+
+    /** Returns the results of an event without a load. Its duration is stored as the latency. */
+    static LoadFigures ofEvent(final PeerLoad load, final long lengthNs, final Map<String, Double> facts) {
+        return new LoadFigures(load, null, 0, once(lengthNs), 0, 0, null, null, 0, "", null, null, facts);
     }
 
     /**
      * Returns the results of an idle cluster.
      *
      * @param wakeNs time until every group has answered again; stored as the latency
-     * @param microsPerSecond processor time of one node; stored as the time per command
-     * @param nodeBytes live heap and direct buffers of one node
+     * @param micros processor time of one node per second; stored as the time per command
+     * @param bytes live heap and direct buffers of one node
      */
-    static LoadFigures ofIdle(
-            final PeerLoad load, final long wakeNs, final double microsPerSecond, final long nodeBytes) {
-        return new LoadFigures(
-                load,
-                null,
-                0,
-                ofRecovery(load, wakeNs, 0).latency,
-                microsPerSecond,
-                0,
-                null,
-                null,
-                nodeBytes,
-                "",
-                null,
-                null,
-                Map.of());
+    static LoadFigures ofIdle(final PeerLoad load, final long wakeNs, final double micros, final long bytes) {
+        return new LoadFigures(load, null, 0, once(wakeNs), micros, 0, null, null, bytes, "", null, null, Map.of());
     }
 
     /**
@@ -102,19 +116,7 @@ public record LoadFigures(
             final CollectionCourse course,
             final @Nullable Double compilerShare) {
         return new LoadFigures(
-                load,
-                failure,
-                0,
-                ofRecovery(load, lengthNs, 0).latency,
-                0,
-                0,
-                null,
-                null,
-                0,
-                "",
-                compilerShare,
-                course,
-                Map.of());
+                load, failure, 0, once(lengthNs), 0, 0, null, null, 0, "", compilerShare, course, Map.of());
     }
 
     /** Returns the results of a load without figures. */
@@ -122,21 +124,10 @@ public record LoadFigures(
         return new LoadFigures(load, failure, 0, null, 0, 0, null, null, 0, "", null, null, Map.of());
     }
 
-    LoadFigures with(final Map<String, Double> newFacts) {
-        return new LoadFigures(
-                load,
-                failure,
-                commandsPerSecond,
-                latency,
-                nodeMicrosPerCommand,
-                clientMicrosPerCommand,
-                refusedShare,
-                otherShare,
-                nodeBytes,
-                hlog,
-                compilerShare,
-                collection,
-                newFacts);
+    private static LatencySummary once(final long timeNs) {
+        final Histogram once = LatencyHistogram.create();
+        LatencyHistogram.record(once, timeNs);
+        return LatencySummary.of(once);
     }
 
     /** Returns the results in one line. */

@@ -8,7 +8,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One workload, which is the same for all compared systems.
+ * One case of the plan in {@code peers.json}, which is the same for all compared systems: the clients, and what happens to the cluster.
+ * {@link TrialPlan#loadOf} returns the load that they send.
  *
  * @param outstanding number of outstanding commands in a closed loop. For an open loop, those of a greedy client beside it, or 0
  * @param ratePerSecond commands per second in an open loop; 0 for a closed loop

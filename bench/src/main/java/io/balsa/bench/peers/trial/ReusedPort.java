@@ -14,7 +14,8 @@ final class ReusedPort implements CommandPort, CommandPort.AnswerHandler {
         this.port = port;
     }
 
-    void begin() {
+    @Override
+    public void begin() {
         firstTag = nextTag;
     }
 

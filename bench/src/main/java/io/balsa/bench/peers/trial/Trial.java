@@ -20,7 +20,7 @@ public final class Trial {
     private final TrialPlan plan;
     private final PeerSystem system;
     private final TrialNodes nodes;
-    private final TrialLoads meter;
+    private final TrialClients clients;
     private final Events events;
 
     /**
@@ -44,12 +44,12 @@ public final class Trial {
             double warmupRate,
             @Nullable LoadFigures figures) {}
 
-    private Trial(final TrialPlan plan, final PeerSystem system, final TrialNodes nodes, final TrialLoads meter) {
+    private Trial(final TrialPlan plan, final PeerSystem system, final TrialNodes nodes, final TrialClients clients) {
         this.plan = plan;
         this.system = system;
         this.nodes = nodes;
-        this.meter = meter;
-        events = new Events(system, nodes, meter, plan);
+        this.clients = clients;
+        events = new Events(system, nodes, clients, plan);
     }
 
     /** Serves requests. SIGTERM ends all nodes and clients. */
@@ -62,7 +62,7 @@ public final class Trial {
             try (NodeProcesses processes = new NodeProcesses(Path.of(plan.folder()), plan::nodeLog)) {
                 final TrialNodes nodes = new TrialNodes(system, plan, processes);
                 try {
-                    new Trial(plan, system, nodes, new TrialLoads(system, nodes, plan)).serve(caller);
+                    new Trial(plan, system, nodes, new TrialClients(system, nodes, plan)).serve(caller);
                 } catch (final IOException | RuntimeException e) {
                     // A failed node or host explains more than the request that noticed it.
                     nodes.check();
@@ -88,7 +88,7 @@ public final class Trial {
         events.start();
         if (!first.kills() && first.sends()) {
             // A cluster must not rest in the middle of its first election.
-            meter.send(first, FIRST_LOAD_SECONDS);
+            clients.warmUp(first, FIRST_LOAD_SECONDS);
         }
         caller.answer(reply(0, null));
         while (true) {
@@ -97,13 +97,13 @@ public final class Trial {
             nodes.delayMs(load.delayMs());
             caller.answer(
                     request.round() == 0
-                            ? reply(meter.send(load, request.warmupSeconds()), null)
+                            ? reply(clients.warmUp(load, request.warmupSeconds()), null)
                             : reply(0, events.measure(load, request.round())));
         }
     }
 
     private Reply reply(final double rate, final @Nullable LoadFigures figures) throws IOException {
         events.check();
-        return new Reply(system.title() + Contender.of(plan.system()).suffix(), meter.use(), rate, figures);
+        return new Reply(system.title() + Contender.of(plan.system()).suffix(), clients.use(), rate, figures);
     }
 }

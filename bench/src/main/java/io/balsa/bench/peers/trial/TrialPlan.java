@@ -1,5 +1,7 @@
 package io.balsa.bench.peers.trial;
 
+import io.balsa.bench.load.Arrivals;
+import io.balsa.bench.measure.LoadSpec;
 import io.balsa.bench.peers.system.Contender;
 import io.balsa.bench.peers.system.PeerSetup;
 import io.balsa.bench.peers.system.StoreLoad;
@@ -38,6 +40,8 @@ public record TrialPlan(
         String output,
         Hosts hosts,
         Map<String, String> settings) {
+    /** An event may leave a client without a connection. */
+    private static final double EVENT_DRAIN_SECONDS = (double) PeerSetup.CONNECT_TIMEOUT.toSeconds();
 
     /** Returns a name that is unique among the starts of a run. The logs are named after it. */
     public String key() {
@@ -70,6 +74,21 @@ public record TrialPlan(
             setup = setup.withSetting(setting.getKey(), setting.getValue());
         }
         return setup;
+    }
+
+    /**
+     * Returns the load that the measured clients send in a case of the plan.
+     *
+     * @param threads number of the sending threads. Several use random gaps, because with equal gaps they would all send at the same moments
+     */
+    LoadSpec loadOf(final PeerLoad load, final int threads) {
+        final int rate = load.ratePerSecond();
+        final Arrivals arrivals =
+                !load.hasRate() ? null : threads == 1 ? Arrivals.constant(rate) : Arrivals.poisson(rate, 0);
+        final double lead = load.isCold() ? 0 : warmupSeconds;
+        return load.endsWithEvent()
+                ? new LoadSpec(load.key(), load.ownOutstanding(), arrivals, lead, seconds, EVENT_DRAIN_SECONDS, true)
+                : new LoadSpec(load.key(), load.ownOutstanding(), arrivals, lead, seconds);
     }
 
     Path nodeLog(final int node) {

@@ -7,10 +7,9 @@
  *     {@link io.balsa.bench.peers.trial.PeerLoad}   a load and its event
  *   TrialNodes                                      the ports and folders of the nodes, and the delay between them
  *   Events, GroupEvents                             what happens to the cluster
- *   TrialLoads                                      gives a load and its event to the LoadMeter
- *     OpenClients                                   the clients of a load
+ *   TrialClients                                    the clients, which {@link io.balsa.bench.measure} drives
  *     ClientGroup                                   the clients that share a thread
- *     PeerSender                                    sends it, in this process or in several that share the transfers
+ *     TransferSender                                one of several processes that share the transfers
  *   {@link io.balsa.bench.peers.trial.PeerTrial}    the results of one round
  *     {@link io.balsa.bench.peers.trial.LoadFigures}
  * </pre>

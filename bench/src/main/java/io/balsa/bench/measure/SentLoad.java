@@ -1,4 +1,4 @@
-package io.balsa.bench.run;
+package io.balsa.bench.measure;
 
 import io.balsa.bench.load.Outcomes;
 import io.balsa.bench.stats.HistogramLog;
@@ -41,12 +41,13 @@ public record SentLoad(
         return new SentLoad(commandsPerSecond, completed, outcomes, cpuNs, commandBytes, histograms, reason, reason);
     }
 
-    String rateText() {
+    /** Returns the rate, and the shares of the operations that did not succeed. */
+    public String rateText() {
         return "%,.0f commands/s%s".formatted(commandsPerSecond, outcomes.suffix());
     }
 
     /** Returns the rate and the response times of the named load, in one line. */
-    String describe(final String name) {
+    public String describe(final String name) {
         final LatencySummary response = LatencySummary.of(latencies(name));
         return "%s, p50 %.3f ms, p99 %.3f ms, p99.9 %.3f ms"
                 .formatted(rateText(), response.p50Ns() / 1e6, response.p99Ns() / 1e6, response.p999Ns() / 1e6);

@@ -1,8 +1,9 @@
-package io.balsa.bench.run;
+package io.balsa.bench.measure;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.balsa.bench.cluster.ClusterUsage;
 import io.balsa.bench.load.Outcomes;
 import io.balsa.bench.probe.ProcessorTime;
 import io.balsa.rig.machine.ProcessUse;
@@ -28,7 +29,13 @@ class LoadMeterTest {
     };
 
     private LoadMeter meter(final boolean isLocal) {
-        return new LoadMeter(() -> new ProcessUse(cpuNs.get(), 0), isLocal, () -> {});
+        return new LoadMeter(
+                () -> new Usage(
+                        new ClusterUsage(1, 2 * cpuNs.get(), Map.of(), 0, 0),
+                        new ProcessUse(3 * cpuNs.get(), 0),
+                        cpuNs.get()),
+                isLocal,
+                () -> {});
     }
 
     @ParameterizedTest
@@ -37,34 +44,44 @@ class LoadMeterTest {
         final boolean isKnown = isLocal && ProcessorTime.read().isPresent();
         final LoadSender sender = (load, hlog, end) -> SENT;
 
-        final LoadMeter.Measured<?> part = meter(isLocal).measure(sender, LOAD, null, load -> "seen");
-        final LoadMeter.Measured<?> whole = meter(isLocal).measureWhole(sender, LOAD, null);
+        final MeasuredLoad part = meter(isLocal).measure(sender, LOAD, null, _ -> {});
+        final MeasuredLoad whole = meter(isLocal).measureWhole(sender, LOAD, null);
 
         assertThat(part.disturbance() != null).isEqualTo(isKnown);
         assertThat(whole.disturbance() != null).isEqualTo(isKnown);
     }
 
     @Test
-    void shouldCountTheProcessorTimeWhileTheObserverRuns() throws Exception {
-        final LoadMeter.Measured<Long> measured =
-                meter(true).measure((load, hlog, end) -> SENT, LOAD, null, load -> cpuNs.addAndGet(30));
+    void shouldCountTheProcessorTimeWhileTheEventRuns() throws Exception {
+        final MeasuredLoad measured = meter(true).measure((_, _, _) -> SENT, LOAD, null, _ -> cpuNs.addAndGet(30));
 
-        assertThat(measured.use().cpuNs()).isEqualTo(30);
-        assertThat(measured.seen()).isEqualTo(1_030);
+        assertThat(measured.used().clientsNs()).isEqualTo(30);
+        assertThat(measured.used().nodes().cpuNs()).isEqualTo(60);
+        assertThat(measured.used().processes().cpuNs()).isEqualTo(90);
     }
 
     @Test
-    void shouldEndTheLoadWhenTheObserverFinishesIt() throws Exception {
-        final LoadMeter.Measured<String> measured = meter(true).measure(untilFinished, LOAD, null, load -> {
-            load.finish();
-            return "seen";
-        });
+    void shouldDivideTheCostOfAWholeLoadAmongAllItsCommands() throws Exception {
+        final LoadSender sender = (_, _, _) -> {
+            cpuNs.addAndGet(4_000);
+            return new SentLoad(1, 4, new Outcomes(4, 0, 0), 0, 0, Map.of(), null, null);
+        };
 
-        assertThat(measured.sent()).isSameAs(SENT);
+        final MeasuredLoad measured = meter(true).measureWhole(sender, LOAD, null);
+
+        assertThat(measured.nodeMicrosPerCommand()).isEqualTo(2);
+        assertThat(measured.clientMicrosPerCommand()).isEqualTo(1);
     }
 
     @Test
-    void shouldEndTheLoadWhenTheObserverFails() {
+    void shouldEndALoadWithItsEvent() throws Exception {
+        final LoadSpec load = new LoadSpec("closed-1", 1, null, 0, 3_600, 0, true);
+
+        assertThat(meter(true).measure(untilFinished, load, null, _ -> {}).sent()).isSameAs(SENT);
+    }
+
+    @Test
+    void shouldEndTheLoadWhenTheEventFails() {
         assertThatThrownBy(() -> meter(true).measure(untilFinished, LOAD, null, load -> {
                     throw new IllegalStateException("a node has stopped");
                 }))

@@ -1,4 +1,4 @@
-package io.balsa.bench.run;
+package io.balsa.bench.measure;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

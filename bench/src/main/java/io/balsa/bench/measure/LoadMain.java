@@ -1,4 +1,4 @@
-package io.balsa.bench.run;
+package io.balsa.bench.measure;
 
 import io.balsa.bench.cluster.ProcessCluster;
 import io.balsa.bench.cluster.Worker;

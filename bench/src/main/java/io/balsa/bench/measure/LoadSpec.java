@@ -1,11 +1,10 @@
-package io.balsa.bench.run;
+package io.balsa.bench.measure;
 
 import io.balsa.bench.load.Arrivals;
 import io.balsa.bench.load.LoadWindow;
 import io.balsa.bench.load.RunningLoad;
 import io.balsa.bench.profile.BenchSetting;
 import io.balsa.bench.profile.BenchSettings;
-import io.balsa.bench.result.LoadRecord;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -16,21 +15,44 @@ import org.jspecify.annotations.Nullable;
  *
  * @param outstanding number of outstanding commands of a closed loop. For an open loop, their bound, or 0 for none
  * @param arrivals send times of an open loop; null for a closed one
+ * @param seconds length of the measured part; only an estimate if the load ends with its event
+ * @param drainSeconds longest wait for the last answers
+ * @param endsWithEvent whether the load runs until it is {@linkplain Sending#finish finished}
  */
 public record LoadSpec(
-        String name, int outstanding, @Nullable Arrivals arrivals, double warmupSeconds, double seconds) {
-    private static final long DRAIN_NS = TimeUnit.SECONDS.toNanos(5);
+        String name,
+        int outstanding,
+        @Nullable Arrivals arrivals,
+        double warmupSeconds,
+        double seconds,
+        double drainSeconds,
+        boolean endsWithEvent) {
+    private static final double DRAIN_SECONDS = 5;
 
     /** A bounded open loop may end with its whole bound outstanding, on a machine that has become much slower. */
-    private static final long BOUNDED_DRAIN_NS = TimeUnit.SECONDS.toNanos(20);
+    private static final double BOUNDED_DRAIN_SECONDS = 20;
+
+    private static final long MAX_EVENT_NS = TimeUnit.HOURS.toNanos(6);
+
+    /** Creates a load of a fixed length. */
+    public LoadSpec(
+            final String name,
+            final int outstanding,
+            final @Nullable Arrivals arrivals,
+            final double warmupSeconds,
+            final double seconds) {
+        final boolean isBounded = arrivals != null && outstanding > 0;
+        this(name, outstanding, arrivals, warmupSeconds, seconds, isBounded ? BOUNDED_DRAIN_SECONDS : DRAIN_SECONDS, false);
+    }
 
     /** Returns the closed-loop loads that the settings define. */
-    static List<LoadSpec> closedLoops(final BenchSettings settings) {
+    public static List<LoadSpec> closedLoops(final BenchSettings settings) {
         final List<LoadSpec> specs = new ArrayList<>();
         for (final int outstanding : settings.integers(BenchSetting.CLOSED_OUTSTANDING)) {
-            specs.add(closed(
+            specs.add(new LoadSpec(
                     "closed-" + outstanding,
                     outstanding,
+                    null,
                     settings.seconds(BenchSetting.CLOSED_WARMUP_SECONDS),
                     settings.seconds(BenchSetting.CLOSED_SECONDS)));
         }
@@ -38,7 +60,7 @@ public record LoadSpec(
     }
 
     /** Returns the open-loop loads that the settings define. */
-    static List<LoadSpec> openLoops(final BenchSettings settings) {
+    public static List<LoadSpec> openLoops(final BenchSettings settings) {
         final List<LoadSpec> specs = new ArrayList<>();
         for (final int rate : settings.integers(BenchSetting.OPEN_RATES)) {
             specs.add(open("open-" + rate, settings, rate, settings.seconds(BenchSetting.OPEN_SECONDS)));
@@ -61,38 +83,25 @@ public record LoadSpec(
                 .orElse(64);
     }
 
-    private static LoadSpec closed(
-            final String name, final int outstanding, final double warmupSeconds, final double seconds) {
-        return new LoadSpec(name, outstanding, null, warmupSeconds, seconds);
-    }
-
     /** Returns this load with another total length. The first fifth is not measured; it fills the pipeline and the caches. */
     public LoadSpec slice(final double totalSeconds) {
         return new LoadSpec(name, outstanding, arrivals, totalSeconds / 5, totalSeconds * 4 / 5);
     }
 
-    LoadSpec atMost(final double rate) {
+    /** Returns this load with a limit for its rate. */
+    public LoadSpec atMost(final double rate) {
         return arrivals == null || ratePerSecond() <= rate
                 ? this
-                : new LoadSpec(
-                        name,
-                        0,
-                        new Arrivals(arrivals.kind(), (int) Math.max(1, rate), arrivals.seed()),
-                        warmupSeconds,
-                        seconds);
+                : new LoadSpec(name, 0, arrivals.at((int) Math.max(1, rate)), warmupSeconds, seconds);
     }
 
     /** Returns this open loop with a bound; see {@link io.balsa.bench.load.OpenLoop}. */
-    LoadSpec bounded(final int mostOutstanding) {
-        return new LoadSpec(name, mostOutstanding, arrivals, warmupSeconds, seconds);
+    public LoadSpec bounded(final int maxOutstanding) {
+        return new LoadSpec(name, maxOutstanding, arrivals, warmupSeconds, seconds);
     }
 
     boolean isBounded() {
         return arrivals != null && outstanding > 0;
-    }
-
-    LoadRecord.Kind kind() {
-        return arrivals == null ? LoadRecord.Kind.CLOSED : LoadRecord.Kind.OPEN;
     }
 
     /** Returns the commands per second of an open loop; 0 for a closed loop. */
@@ -105,8 +114,8 @@ public record LoadSpec(
         return LoadWindow.of(
                 startNs,
                 Math.round(warmupSeconds * 1e9),
-                Math.round(seconds * 1e9),
-                isBounded() ? BOUNDED_DRAIN_NS : DRAIN_NS);
+                endsWithEvent ? MAX_EVENT_NS : Math.round(seconds * 1e9),
+                Math.round(drainSeconds * 1e9));
     }
 
     /** Divides this load among generators. A small load has fewer parts than there are generators. */
@@ -116,20 +125,20 @@ public record LoadSpec(
         final List<LoadSpec> parts = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             final int part = RunningLoad.share(whole, count, i);
-            parts.add(
-                    arrivals == null
-                            ? closed(name, part, warmupSeconds, seconds)
-                            : new LoadSpec(
-                                    name,
-                                    (outstanding + count - 1) / count,
-                                    new Arrivals(arrivals.kind(), part, arrivals.seed() + i),
-                                    warmupSeconds,
-                                    seconds));
+            parts.add(new LoadSpec(
+                    name,
+                    arrivals == null ? part : Math.ceilDiv(outstanding, count),
+                    arrivals == null ? null : new Arrivals(arrivals.kind(), part, arrivals.seed() + i),
+                    warmupSeconds,
+                    seconds,
+                    drainSeconds,
+                    endsWithEvent));
         }
         return parts;
     }
 
-    double totalSeconds() {
+    /** Returns the planned length, with the unmeasured start. */
+    public double totalSeconds() {
         return warmupSeconds + seconds;
     }
 }

@@ -1,4 +1,4 @@
-package io.balsa.bench.run;
+package io.balsa.bench.measure;
 
 import io.balsa.bench.cluster.BenchCluster;
 import io.balsa.bench.load.CommandPort;
@@ -12,6 +12,7 @@ import io.balsa.bench.probe.HiccupWatch;
 import io.balsa.bench.profile.BenchSetting;
 import io.balsa.bench.profile.BenchSettings;
 import io.balsa.bench.result.LoadRecord;
+import io.balsa.bench.stats.HistogramLog;
 import io.balsa.bench.stats.LatencyLog;
 import io.balsa.bench.stats.LatencyTrack;
 import io.balsa.client.ClientConfig;
@@ -28,20 +29,39 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
+import org.agrona.CloseHelper;
 import org.jspecify.annotations.Nullable;
 
-/** Sends loads from this JVM. {@link LoadMain} uses this class, so it may use only the library's released API. */
+/**
+ * Sends loads from this JVM, with a thread for each port. {@link LoadMain} uses this class, so it may use only the library's released API.
+ */
 public final class LocalSender implements LoadSender {
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(30);
     private static final long GROUP_MS = 100;
 
-    private final WorkloadPort port;
+    /** The log of a load that ends with its event has at least this many intervals. The last one also takes all later latencies. */
+    private static final long EVENT_INTERVALS = 256;
+
+    private final List<? extends CommandPort> ports;
     private final long intervalNs;
     private final ProcessMeter meter = new ProcessMeter();
 
+    /** The port of a workload, which this sender owns. Its log is written while a load runs, with service times and hiccups. */
+    private @Nullable WorkloadPort workload;
+
+    /**
+     * Creates a sender for ports that the caller closes. Its logs have only the response times, and are written after each load.
+     *
+     * @param intervalNs length of an interval in the logs
+     */
+    public LocalSender(final List<? extends CommandPort> ports, final long intervalNs) {
+        this.ports = ports;
+        this.intervalNs = intervalNs;
+    }
+
     LocalSender(final WorkloadPort port, final BenchSettings settings) {
-        this.port = port;
-        intervalNs = TimeUnit.MILLISECONDS.toNanos(settings.integer(BenchSetting.INTERVAL_MS));
+        this(List.of(port), TimeUnit.MILLISECONDS.toNanos(settings.integer(BenchSetting.INTERVAL_MS)));
+        workload = port;
     }
 
     static LocalSender open(final ClientConfig.Builder config, final BenchSettings settings, final Runnable tick) {
@@ -57,26 +77,52 @@ public final class LocalSender implements LoadSender {
         }
     }
 
-    /** Returns the port that sends the commands. */
-    public CommandPort port() {
-        return port;
+    /** Returns the port of each thread. */
+    public List<? extends CommandPort> ports() {
+        return ports;
     }
 
     @Override
     public SentLoad send(final LoadSpec load, final @Nullable Path hlog, final CompletableFuture<?> end)
             throws IOException, InterruptedException {
-        port.begin();
+        ports.forEach(CommandPort::begin);
         final LoadWindow window = load.startingAt(System.nanoTime());
+        final long fromNs = window.measureFromNs();
+        final long lengthNs = window.measuredNs();
         if (hlog == null) {
-            return run(List.of(port), load, window, end, totalsOf(window));
+            return run(load, window, end, (tag, kinds) -> new LatencyTrack(tag, fromNs, lengthNs, lengthNs, 0).splitBy(kinds));
         }
+        return workload == null ? runAndLog(load, window, end, hlog) : runWhileLogging(load, window, end, hlog);
+    }
+
+    /** Keeps the latencies in memory, so that those of several threads can be added up. */
+    private SentLoad runAndLog(
+            final LoadSpec load, final LoadWindow window, final CompletableFuture<?> end, final Path hlog)
+            throws IOException, InterruptedException {
+        final long lengthNs =
+                Math.max(Math.round(load.seconds() * 1e9), load.endsWithEvent() ? EVENT_INTERVALS * intervalNs : 0);
+        final List<LatencyTrack> responses = new ArrayList<>();
+        final SentLoad sent = run(load, window, end, (tag, _) -> {
+            if (!tag.equals(load.name())) {
+                return LatencyTrack.unread();
+            }
+            responses.add(LatencyTrack.from(tag, window.measureFromNs(), lengthNs, intervalNs));
+            return responses.getLast();
+        });
+        HistogramLog.write(hlog, responses.getFirst().intervals());
+        return sent;
+    }
+
+    private SentLoad runWhileLogging(
+            final LoadSpec load, final LoadWindow window, final CompletableFuture<?> end, final Path hlog)
+            throws IOException, InterruptedException {
         try (LatencyLog log = new LatencyLog(hlog, window.measureFromNs(), window.measuredNs(), intervalNs)) {
             final String tag = LoadRecord.hiccupTag(load.name());
             final LatencyTrack hiccups = log.track(tag, List.of());
             final HiccupWatch watch = new HiccupWatch(window.measureFromNs(), window.endNs(), hiccups);
             final SentLoad sent;
             try {
-                sent = run(List.of(port), load, window, end, log::track);
+                sent = run(load, window, end, log::track);
             } finally {
                 watch.stop();
             }
@@ -85,25 +131,12 @@ public final class LocalSender implements LoadSender {
         }
     }
 
-    /** Runs a load through a wrapper of {@link #port}, without writing raw latencies. */
-    public SentLoad sendThrough(final CommandPort through, final LoadSpec load) throws InterruptedException {
-        port.begin();
-        final LoadWindow window = load.startingAt(System.nanoTime());
-        return run(List.of(through), load, window, new CompletableFuture<>(), totalsOf(window));
-    }
-
-    private static BiFunction<String, List<String>, LatencyTrack> totalsOf(final LoadWindow window) {
-        final long lengthNs = window.measuredNs();
-        return (tag, kinds) -> new LatencyTrack(tag, window.measureFromNs(), lengthNs, lengthNs, 0).splitBy(kinds);
-    }
-
     /**
-     * Divides a load among ports, and runs each part on a thread of its own. A small load leaves some ports unused.
+     * Divides a load among the ports. A small load leaves some ports unused.
      *
      * @param tracks creates a track for a tag and the kinds of operation. The first track of a tag ends with the latencies of all parts
      */
-    public static SentLoad run(
-            final List<? extends CommandPort> ports,
+    private SentLoad run(
             final LoadSpec load,
             final LoadWindow window,
             final CompletableFuture<?> end,
@@ -164,6 +197,6 @@ public final class LocalSender implements LoadSender {
 
     @Override
     public void close() {
-        port.close();
+        CloseHelper.close(workload);
     }
 }
