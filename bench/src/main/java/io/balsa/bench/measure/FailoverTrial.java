@@ -1,6 +1,7 @@
 package io.balsa.bench.measure;
 
 import io.balsa.bench.load.CommandPort;
+import io.balsa.bench.load.ForwardingPort;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.BitSet;
@@ -84,16 +85,14 @@ public final class FailoverTrial {
     }
 
     /** Records the acknowledgements. */
-    private static final class Ledger implements CommandPort, CommandPort.AnswerHandler {
-        private final CommandPort port;
+    private static final class Ledger extends ForwardingPort {
         private final BitSet acknowledged = new BitSet();
-        private AnswerHandler handler = (_, _) -> {};
         private long firstTagAfterKill = NOT_YET;
         private volatile boolean isKilled;
         private volatile long recoveredNs = NOT_YET;
 
         Ledger(final CommandPort port) {
-            this.port = port;
+            super(port);
         }
 
         @Override
@@ -105,17 +104,6 @@ public final class FailoverTrial {
                 firstTagAfterKill = tag;
             }
             return isTaken;
-        }
-
-        @Override
-        public void poll(final AnswerHandler answers, final long maxWaitNs) {
-            handler = answers;
-            port.poll(this, maxWaitNs);
-        }
-
-        @Override
-        public void wakeup() {
-            port.wakeup();
         }
 
         @Override

@@ -1,15 +1,11 @@
 package io.balsa.bench.peers;
 
-import io.balsa.bench.stats.HistogramLog;
-import io.balsa.compare.environment.Environment;
-import io.balsa.compare.result.EnvironmentFile;
+import io.balsa.bench.result.ResultDirectory;
 import io.balsa.compare.result.Json;
-import io.balsa.compare.result.StampedDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
-import org.HdrHistogram.Histogram;
 
 /**
  * The files of one comparison with other systems.
@@ -24,13 +20,11 @@ import org.HdrHistogram.Histogram;
  *   report/latency.svg         the latency curves of the open loops, for a README
  * </pre>
  */
-public final class PeersDirectory {
+public final class PeersDirectory extends ResultDirectory {
     private static final String RECORD = "peers.json";
 
-    private final Path path;
-
     private PeersDirectory(final Path path) {
-        this.path = path;
+        super(path);
     }
 
     /**
@@ -42,11 +36,9 @@ public final class PeersDirectory {
      */
     public static PeersDirectory create(final Path parent, final Instant startedAt, final String words)
             throws IOException {
-        final PeersDirectory directory = new PeersDirectory(StampedDirectory.create(parent, startedAt, words));
-        for (final String folder : new String[] {"hlog", "nodes", "trials", "report"}) {
-            Files.createDirectories(directory.path.resolve(folder));
-        }
-        return directory;
+        final Path path = createFolders(parent, startedAt, words);
+        Files.createDirectories(path.resolve("trials"));
+        return new PeersDirectory(path);
     }
 
     /** Returns whether a directory contains the results of a comparison with other systems. */
@@ -60,52 +52,23 @@ public final class PeersDirectory {
         return new PeersDirectory(path);
     }
 
-    /** Returns the directory. */
-    public Path path() {
-        return path;
-    }
-
-    /** Returns the page. */
-    public Path page() {
-        return path.resolve("report").resolve("index.html");
-    }
-
     /** Returns the path of the Markdown file with the summary table. */
     public Path table() {
-        return path.resolve("report").resolve("report.md");
+        return report().resolveSibling("report.md");
     }
 
     /** Returns the path of the picture with the latency curves. */
     public Path picture() {
-        return path.resolve("report").resolve("latency.svg");
+        return report().resolveSibling("latency.svg");
     }
 
     /** Saves the record. */
     public void write(final PeersRecord record) throws IOException {
-        Json.write(path.resolve(RECORD), record);
+        Json.write(path().resolve(RECORD), record);
     }
 
     /** Reads the record. */
     public PeersRecord read() throws IOException {
-        return Json.read(path.resolve(RECORD), PeersRecord.SCHEMA);
-    }
-
-    /** Saves the environment of the run. */
-    public void write(final Environment environment) throws IOException {
-        EnvironmentFile.write(path, environment);
-    }
-
-    /** Reads the environment of the run. */
-    public Environment readEnvironment() throws IOException {
-        return EnvironmentFile.read(path);
-    }
-
-    /**
-     * Reads the latencies of one load.
-     *
-     * @param file relative to the directory
-     */
-    public Histogram readLatencies(final String file, final String tag) throws IOException {
-        return HistogramLog.sum(HistogramLog.read(path.resolve(file), tag));
+        return Json.read(path().resolve(RECORD), PeersRecord.SCHEMA);
     }
 }

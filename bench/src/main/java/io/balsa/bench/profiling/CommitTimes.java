@@ -1,6 +1,7 @@
 package io.balsa.bench.profiling;
 
 import io.balsa.bench.load.CommandPort;
+import io.balsa.bench.load.ForwardingPort;
 import java.io.IOException;
 import java.util.Arrays;
 import org.agrona.concurrent.NanoClock;
@@ -11,14 +12,12 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Threading: see {@link CommandPort}. Other threads may read the times after the load has ended.
  */
-public final class CommitTimes implements CommandPort, CommandPort.AnswerHandler {
+public final class CommitTimes extends ForwardingPort {
     private static final int FIRST_CAPACITY = 1 << 16;
     private static final long NONE = Long.MIN_VALUE;
     private static final double HUNDRED = 100;
 
-    private final CommandPort port;
     private final NanoClock clock;
-    private AnswerHandler load = (tag, failure) -> {};
     /** Send and answer times, indexed by the command's tag. The tags are 0, 1, 2, and so on. */
     private long[] sentNs = new long[FIRST_CAPACITY];
 
@@ -32,7 +31,7 @@ public final class CommitTimes implements CommandPort, CommandPort.AnswerHandler
      * @param clock clock of the load
      */
     public CommitTimes(final CommandPort port, final NanoClock clock) {
-        this.port = port;
+        super(port);
         this.clock = clock;
     }
 
@@ -46,11 +45,6 @@ public final class CommitTimes implements CommandPort, CommandPort.AnswerHandler
      * @param intervals times at which at least one slow commit was in progress
      */
     public record Tail(double percentile, long thresholdNs, int commits, int slow, Intervals intervals) {}
-
-    @Override
-    public void begin() {
-        port.begin();
-    }
 
     @Override
     public boolean offer(final long tag) {
@@ -70,22 +64,11 @@ public final class CommitTimes implements CommandPort, CommandPort.AnswerHandler
     }
 
     @Override
-    public void poll(final AnswerHandler handler, final long maxWaitNs) {
-        load = handler;
-        port.poll(this, maxWaitNs);
-    }
-
-    @Override
-    public void wakeup() {
-        port.wakeup();
-    }
-
-    @Override
     public void onAnswer(final long tag, final @Nullable String failure) {
         if (failure == null) {
             answeredNs[Math.toIntExact(tag)] = clock.nanoTime();
         }
-        load.onAnswer(tag, failure);
+        handler.onAnswer(tag, failure);
     }
 
     /**

@@ -1,21 +1,15 @@
 package io.balsa.bench.result;
 
-import io.balsa.bench.stats.HistogramLog;
-import io.balsa.bench.stats.LatencyLog;
-import io.balsa.compare.environment.Environment;
-import io.balsa.compare.result.EnvironmentFile;
 import io.balsa.compare.result.Json;
 import io.balsa.compare.result.Schema;
-import io.balsa.compare.result.StampedDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
-import org.HdrHistogram.Histogram;
 
 /** The files of one run, as listed in the description of this package. */
-public final class RunDirectory {
+public final class RunDirectory extends ResultDirectory {
     private static final String LATEST = "latest";
     private static final String STAGES = "stages.json";
     private static final Schema<RunRecord> RUN =
@@ -23,10 +17,8 @@ public final class RunDirectory {
     private static final Schema<StagesRecord> STAGE_TIMES =
             new Schema<>(StagesRecord.class, "record of stage times", StagesRecord.SCHEMA_VERSION);
 
-    private final Path path;
-
     private RunDirectory(final Path path) {
-        this.path = path;
+        super(path);
     }
 
     /**
@@ -37,11 +29,7 @@ public final class RunDirectory {
      */
     public static RunDirectory create(
             final Path runs, final Instant startedAt, final String profile, final String commit7) throws IOException {
-        final Path path = StampedDirectory.create(runs, startedAt, profile + "-" + commit7);
-        Files.createDirectories(path.resolve("hlog"));
-        Files.createDirectories(path.resolve("nodes"));
-        Files.createDirectories(path.resolve("report"));
-        return new RunDirectory(path);
+        return new RunDirectory(createFolders(runs, startedAt, profile + "-" + commit7));
     }
 
     /**
@@ -63,45 +51,25 @@ public final class RunDirectory {
      * same time.
      */
     public void pointLatestHere() {
-        final Path latest = path.resolveSibling(LATEST);
+        final Path latest = path().resolveSibling(LATEST);
         try {
             if (Files.isSymbolicLink(latest)) {
                 Files.delete(latest);
             }
-            Files.createSymbolicLink(latest, path.getFileName());
+            Files.createSymbolicLink(latest, path().getFileName());
         } catch (final UnsupportedOperationException | IOException e) {
             return;
         }
     }
 
-    /** Returns the directory. */
-    public Path path() {
-        return path;
-    }
-
-    /** Returns the name of the run. */
-    public String id() {
-        return path.toAbsolutePath().normalize().getFileName().toString();
-    }
-
-    /** Returns the directory of the nodes' output. */
-    public Path nodes() {
-        return path.resolve("nodes");
-    }
-
     /** Returns the file of JMH's own results. */
     public Path jmhJson() {
-        return path.resolve("jmh.json");
-    }
-
-    /** Returns the page. */
-    public Path report() {
-        return path.resolve("report").resolve("index.html");
+        return path().resolve("jmh.json");
     }
 
     /** Saves {@code run.json}. */
     public void write(final RunRecord run) throws IOException {
-        Json.write(path.resolve("run.json"), run);
+        Json.write(path().resolve("run.json"), run);
     }
 
     /**
@@ -110,12 +78,12 @@ public final class RunDirectory {
      * @throws IOException if the file cannot be read, or if its schema version is not supported
      */
     public RunRecord readRun() throws IOException {
-        return Json.read(path.resolve("run.json"), RUN);
+        return Json.read(path().resolve("run.json"), RUN);
     }
 
     /** Saves {@code stages.json}. */
     public void write(final StagesRecord stages) throws IOException {
-        Json.write(path.resolve(STAGES), stages);
+        Json.write(path().resolve(STAGES), stages);
     }
 
     /**
@@ -124,45 +92,10 @@ public final class RunDirectory {
      * @throws IOException if the file cannot be read, or if its schema version is not supported
      */
     public StagesRecord readStages() throws IOException {
-        final Path file = path.resolve(STAGES);
+        final Path file = path().resolve(STAGES);
         if (!Files.exists(file)) {
             return new StagesRecord(StagesRecord.SCHEMA_VERSION, List.of());
         }
         return Json.read(file, STAGE_TIMES);
-    }
-
-    /** Saves {@code env.json}. */
-    public void write(final Environment environment) throws IOException {
-        EnvironmentFile.write(path, environment);
-    }
-
-    /** Reads {@code env.json}. */
-    public Environment readEnvironment() throws IOException {
-        return EnvironmentFile.read(path);
-    }
-
-    /** Returns the file for raw latencies, relative to the run's directory. */
-    public static String hlog(final String name) {
-        return "hlog/" + name + ".hlog";
-    }
-
-    /**
-     * Saves raw latencies.
-     *
-     * @return the file, relative to the run's directory
-     */
-    public String writeHistograms(final String name, final List<Histogram> intervals) throws IOException {
-        final String file = hlog(name);
-        HistogramLog.write(path.resolve(file), intervals);
-        return file;
-    }
-
-    /**
-     * Reads raw latencies.
-     *
-     * @param file relative to the run's directory
-     */
-    public List<Histogram> readHistograms(final String file, final String tag) throws IOException {
-        return HistogramLog.read(LatencyLog.shortestOf(path.resolve(file)), tag);
     }
 }

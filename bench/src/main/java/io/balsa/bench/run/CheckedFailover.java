@@ -9,6 +9,7 @@ import io.balsa.bench.measure.LoadSpec;
 import io.balsa.bench.profile.BenchSetting;
 import io.balsa.bench.profile.BenchSettings;
 import io.balsa.bench.result.FailoverRecord;
+import io.balsa.bench.result.ResultDirectory;
 import io.balsa.bench.result.RunDirectory;
 import io.balsa.kv.KvClient;
 import java.io.IOException;
@@ -34,7 +35,7 @@ record CheckedFailover(ProcessCluster cluster, BenchSettings settings, RunDirect
      */
     FailoverRecord run(final int round) throws IOException, InterruptedException {
         final String tag = FailoverRecord.tag(round);
-        final String hlog = RunDirectory.hlog(tag);
+        final String hlog = ResultDirectory.hlog(tag);
         final int rate = settings.integer(BenchSetting.FAILOVER_RATE);
         final double before = settings.seconds(BenchSetting.FAILOVER_BEFORE_SECONDS);
         final double seconds = before + settings.seconds(BenchSetting.FAILOVER_AFTER_SECONDS);

@@ -6,7 +6,7 @@ import io.balsa.bench.measure.SentLoad;
 import io.balsa.bench.profile.BenchSetting;
 import io.balsa.bench.profile.BenchSettings;
 import io.balsa.bench.result.KneeRecord;
-import io.balsa.bench.result.RunDirectory;
+import io.balsa.bench.result.ResultDirectory;
 import io.balsa.compare.platform.Progress;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -94,7 +94,7 @@ final class KneeSweep {
                 response.getTotalCount() == 0 ? null : response.getValueAtPercentile(percentile);
         final boolean kept = failure == null && latencyNs != null && latencyNs <= objectiveNs;
         return new KneeRecord.Step(
-                load.load().ratePerSecond(), sent.commandsPerSecond(), latencyNs, kept, failure, RunDirectory.hlog(load.load().name()));
+                load.load().ratePerSecond(), sent.commandsPerSecond(), latencyNs, kept, failure, ResultDirectory.hlog(load.load().name()));
     }
 
     private String tell(final KneeRecord.Step step) {

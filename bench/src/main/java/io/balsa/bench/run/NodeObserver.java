@@ -15,6 +15,7 @@ import io.balsa.bench.measure.Sending;
 import io.balsa.bench.measure.Usage;
 import io.balsa.bench.profile.BenchSetting;
 import io.balsa.bench.profile.BenchSettings;
+import io.balsa.bench.result.ResultDirectory;
 import io.balsa.bench.result.RunDirectory;
 import io.balsa.bench.result.StageRecord;
 import io.balsa.bench.stages.StageBreakdown;
@@ -79,7 +80,7 @@ final class NodeObserver {
     /** Measures a load, and writes its raw latencies. */
     ObservedLoad measure(final LoadSpec spec) throws IOException, InterruptedException {
         final double startSeconds = progress.elapsedSeconds() + spec.warmupSeconds();
-        final Path hlog = directory.path().resolve(RunDirectory.hlog(spec.name()));
+        final Path hlog = directory.path().resolve(ResultDirectory.hlog(spec.name()));
         final List<ClusterEvent> events = new ArrayList<>();
         final Map<String, Long> waitsNs = new LinkedHashMap<>();
         final MeasuredLoad measured = meter.measure(sender, spec, hlog, load -> {

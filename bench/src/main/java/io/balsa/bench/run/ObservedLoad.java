@@ -8,7 +8,7 @@ import io.balsa.bench.measure.MeasuredLoad;
 import io.balsa.bench.measure.SentLoad;
 import io.balsa.bench.probe.MachineProbe;
 import io.balsa.bench.result.LoadRecord;
-import io.balsa.bench.result.RunDirectory;
+import io.balsa.bench.result.ResultDirectory;
 import io.balsa.bench.result.StageRecord;
 import io.balsa.bench.stats.LatencySummary;
 import io.balsa.bench.stats.LatencyTrack;
@@ -64,7 +64,7 @@ record ObservedLoad(
                 failure == null ? numbers(here ? nearest.limit().sharedDiskNs() : null) : null,
                 events,
                 waitsNs,
-                RunDirectory.hlog(spec.name()));
+                ResultDirectory.hlog(spec.name()));
     }
 
     private LatencySummary summary(final String tag) {

@@ -1,9 +1,8 @@
 package io.balsa.bench.tune;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.balsa.bench.result.ResultDirectory;
 import io.balsa.bench.result.RunDirectory;
-import io.balsa.compare.environment.Environment;
-import io.balsa.compare.result.EnvironmentFile;
 import io.balsa.compare.result.Json;
 import io.balsa.compare.result.Schema;
 import java.io.IOException;
@@ -24,7 +23,7 @@ import java.util.List;
  *     report/index.html   the page
  * </pre>
  */
-public final class TuningDirectory {
+public final class TuningDirectory extends ResultDirectory {
     private static final String RECORD = "tuning.json";
     private static final String TRIALS = "trials.ndjson";
     private static final Schema<TuningRecord> SEARCH = new Schema<>(
@@ -38,10 +37,8 @@ public final class TuningDirectory {
         }
     });
 
-    private final Path path;
-
     private TuningDirectory(final Path path) {
-        this.path = path;
+        super(path);
     }
 
     /**
@@ -70,24 +67,9 @@ public final class TuningDirectory {
         return new TuningDirectory(path);
     }
 
-    /** Returns the directory. */
-    public Path path() {
-        return path;
-    }
-
-    /** Returns the name of the search. */
-    public String id() {
-        return path.toAbsolutePath().normalize().getFileName().toString();
-    }
-
-    /** Returns the page. */
-    public Path report() {
-        return path.resolve("report").resolve("index.html");
-    }
-
     /** Adds a trial. */
     public void append(final TrialRecord trial) throws IOException {
-        Json.append(path.resolve(TRIALS), trial);
+        Json.append(path().resolve(TRIALS), trial);
     }
 
     /**
@@ -96,12 +78,12 @@ public final class TuningDirectory {
      * @throws IOException if the file cannot be read or a line is not a trial; the message names the file and the line
      */
     public List<TrialRecord> readTrials() throws IOException {
-        return Json.readLines(path.resolve(TRIALS), TRIAL);
+        return Json.readLines(path().resolve(TRIALS), TRIAL);
     }
 
     /** Saves {@code tuning.json}. */
     public void write(final TuningRecord tuning) throws IOException {
-        Json.write(path.resolve(RECORD), tuning);
+        Json.write(path().resolve(RECORD), tuning);
     }
 
     /**
@@ -110,16 +92,6 @@ public final class TuningDirectory {
      * @throws IOException if the file cannot be read, or if its schema version is not supported
      */
     public TuningRecord read() throws IOException {
-        return Json.read(path.resolve(RECORD), SEARCH);
-    }
-
-    /** Saves {@code env.json}. */
-    public void write(final Environment environment) throws IOException {
-        EnvironmentFile.write(path, environment);
-    }
-
-    /** Reads {@code env.json}. */
-    public Environment readEnvironment() throws IOException {
-        return EnvironmentFile.read(path);
+        return Json.read(path().resolve(RECORD), SEARCH);
     }
 }

@@ -11,6 +11,7 @@ import io.balsa.bench.measure.MeasuredLoad;
 import io.balsa.bench.measure.SentLoad;
 import io.balsa.bench.measure.Usage;
 import io.balsa.bench.profile.BenchSettings;
+import io.balsa.bench.result.ResultDirectory;
 import io.balsa.bench.result.RunDirectory;
 import io.balsa.bench.stages.StageBreakdown;
 import io.balsa.bench.stages.StagePart;
@@ -121,7 +122,7 @@ public final class StartedArm implements TurnEngine.Participant {
     public MeasuredLoad measure(final LoadSpec load, final @Nullable RunDirectory files)
             throws IOException, InterruptedException {
         final MeasuredLoad turn = meter.measureWhole(
-                this::send, load, files == null ? null : files.path().resolve(RunDirectory.hlog(load.name())));
+                this::send, load, files == null ? null : files.path().resolve(ResultDirectory.hlog(load.name())));
         onMeasured.accept(turn);
         return turn;
     }

@@ -8,6 +8,7 @@ import io.balsa.bench.peers.SamplePeers;
 import io.balsa.bench.report.election.ElectionReport;
 import io.balsa.bench.report.peers.PeersPage;
 import io.balsa.bench.report.tuning.TuningPage;
+import io.balsa.bench.result.ResultDirectory;
 import io.balsa.bench.result.RunDirectory;
 import io.balsa.bench.result.SampleRun;
 import io.balsa.bench.tune.SampleTuning;
@@ -178,7 +179,7 @@ enum SamplePage {
     }
 
     private static Path histogramLog(final Path place) throws Exception {
-        final Path log = SampleRun.write(place).path().resolve(RunDirectory.hlog("closed-1"));
+        final Path log = SampleRun.write(place).path().resolve(ResultDirectory.hlog("closed-1"));
         Files.writeString(log, Files.readString(log).replace("Tag=closed-1,", "Tag=" + NAME + ","));
         return ScorePage.write(ScoreComparison.of(List.of(ResultFile.read(log, null))), place);
     }

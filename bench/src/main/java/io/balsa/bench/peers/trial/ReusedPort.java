@@ -1,17 +1,16 @@
 package io.balsa.bench.peers.trial;
 
 import io.balsa.bench.load.CommandPort;
+import io.balsa.bench.load.ForwardingPort;
 import org.jspecify.annotations.Nullable;
 
 /** Lets several loads use one client. The tags of each load start at 0, but those of a client must keep rising. */
-final class ReusedPort implements CommandPort, CommandPort.AnswerHandler {
-    private final CommandPort port;
-    private AnswerHandler handler = (tag, failure) -> {};
+final class ReusedPort extends ForwardingPort {
     private long firstTag;
     private long nextTag;
 
     ReusedPort(final CommandPort port) {
-        this.port = port;
+        super(port);
     }
 
     @Override
@@ -27,20 +26,9 @@ final class ReusedPort implements CommandPort, CommandPort.AnswerHandler {
     }
 
     @Override
-    public void poll(final AnswerHandler answers, final long maxWaitNs) {
-        handler = answers;
-        port.poll(this, maxWaitNs);
-    }
-
-    @Override
     public void onAnswer(final long tag, final @Nullable String failure) {
         if (tag >= firstTag) {
             handler.onAnswer(tag - firstTag, failure);
         }
-    }
-
-    @Override
-    public void wakeup() {
-        port.wakeup();
     }
 }

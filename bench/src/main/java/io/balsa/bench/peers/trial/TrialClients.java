@@ -22,7 +22,7 @@ import io.balsa.bench.peers.system.PeerSystem;
 import io.balsa.bench.peers.system.StoreLoad;
 import io.balsa.bench.peers.system.StoreSystem;
 import io.balsa.bench.peers.system.TransferSystem;
-import io.balsa.bench.result.RunDirectory;
+import io.balsa.bench.result.ResultDirectory;
 import io.balsa.bench.stats.HistogramLog;
 import io.balsa.rig.machine.ProcessMeter;
 import io.balsa.rig.machine.ProcessUse;
@@ -199,7 +199,7 @@ final class TrialClients {
             event.cause(notes);
             return LoadFigures.ofEvent(load, System.nanoTime() - startNs, notes.facts());
         }
-        final String hlog = RunDirectory.hlog(plan.system() + "-" + round + "-" + load.key());
+        final String hlog = ResultDirectory.hlog(plan.system() + "-" + round + "-" + load.key());
         final Path file = Path.of(plan.output(), hlog);
         final LoadSender sender = sender(load, notes);
         final MeasuredLoad measured =

@@ -49,7 +49,7 @@ public final class PeersPage {
         final PeersPage page = new PeersPage(directory);
         final Map<PeerLoad, Chart> curves = RawLatencies.areKept(directory.path()) ? page.curves() : Map.of();
         page.writePicture(curves);
-        return Files.writeString(directory.page(), page.render(List.copyOf(curves.values())));
+        return Files.writeString(directory.report(), page.render(List.copyOf(curves.values())));
     }
 
     private void writePicture(final Map<PeerLoad, Chart> curves) throws IOException {
@@ -181,7 +181,7 @@ public final class PeersPage {
         final Histogram sum = LatencyHistogram.create();
         for (final LoadFigures round : figures.of(system, load)) {
             if (round.failure() == null) {
-                sum.add(directory.readLatencies(round.hlog(), load.key()));
+                directory.readHistograms(round.hlog(), load.key()).forEach(sum::add);
             }
         }
         return sum;

@@ -8,6 +8,7 @@ import io.balsa.bench.peers.PeersPlan;
 import io.balsa.bench.peers.balsa.BalsaSystem;
 import io.balsa.bench.peers.system.PeerSystem;
 import io.balsa.bench.peers.system.StoreLoad;
+import io.balsa.bench.stats.HistogramLog;
 import io.balsa.bench.stats.LatencySummary;
 import io.balsa.compare.platform.Progress;
 import io.balsa.testing.Slow;
@@ -172,7 +173,7 @@ final class TrialTest {
         assertThat(trial.loads()).singleElement().satisfies(figures -> {
             assertThat(figures.failure()).isNull();
             assertThat(figures.clientMicrosPerCommand()).isPositive();
-            assertThat(LatencySummary.of(PeersDirectory.open(folder).readLatencies(figures.hlog(), load.key())))
+            assertThat(LatencySummary.of(HistogramLog.sum(PeersDirectory.open(folder).readHistograms(figures.hlog(), load.key()))))
                     .isEqualTo(figures.latency());
         });
     }
