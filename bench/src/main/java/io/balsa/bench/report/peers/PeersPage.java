@@ -11,25 +11,42 @@ import io.balsa.compare.report.Chart;
 import io.balsa.compare.report.HtmlTables;
 import io.balsa.compare.report.Page;
 import io.balsa.compare.report.PercentileCurve;
+import io.balsa.compare.report.Table;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
 
 /** Writes a comparison with other systems as one HTML page that works without a network. */
 public final class PeersPage {
+    /** An element of the template that only some kinds of page have. */
+    private static final Pattern CONDITIONAL = Pattern.compile("(?s)<(\\w+) data-only=\"([^\"]*)\">(.*?)</\\1>");
+
     private final PeersDirectory directory;
     private final PeersRecord run;
     private final Environment environment;
     private final PeerFigures figures;
     private final LoadTables tables;
+
+    private enum Kind {
+        PEERS("Balsa beside its peers"),
+        GROUPS("Balsa with many groups"),
+        EVENTS("Balsa during events");
+
+        private final String title;
+
+        Kind(final String title) {
+            this.title = title;
+        }
+    }
 
     private PeersPage(final PeersDirectory directory) throws IOException {
         this.directory = directory;
@@ -67,47 +84,46 @@ public final class PeersPage {
     }
 
     private String render(final List<Chart> curves) throws IOException {
+        final Kind kind = run.plan().hasRaftGroups() ? Kind.GROUPS : run.plan().hasEvents() ? Kind.EVENTS : Kind.PEERS;
         final HeadlineTable headline = new HeadlineTable(run);
+        final String banner = kind == Kind.PEERS
+                ? PeersBanner.render(figures, run.withoutFigures())
+                : PeersBanner.failures(run);
+        final List<Table> glance = kind == Kind.GROUPS ? List.of(headline.table()) : headline.tables();
+        final List<Chart> charts = new ArrayList<>();
+        String ratios = "";
+        if (kind == Kind.GROUPS) {
+            final GroupFigures groups = new GroupFigures(figures);
+            ratios = HtmlTables.render(groups.ratios());
+            charts.addAll(groups.charts());
+            charts.addAll(CollectionCharts.of(figures));
+        } else if (kind == Kind.PEERS && !figures.peers().isEmpty()) {
+            ratios = new RatioLanes(figures).render();
+        }
+        charts.addAll(curves);
         final Map<String, String> parts = Map.ofEntries(
                 Map.entry("peers.css", Page.resource(PeersPage.class, "peers.css")),
+                Map.entry("title", kind.title),
                 Map.entry("headline", HtmlTables.escape(headline())),
-                Map.entry(
-                        "banner",
-                        (run.plan().hasRaftGroups() || run.plan().hasEvents()
-                                        ? PeersBanner.failures(run)
-                                        : PeersBanner.render(figures, run.withoutFigures()))
-                                + RawLatencies.note(directory.path())),
+                Map.entry("banner", banner + RawLatencies.note(directory.path())),
                 Map.entry("caption", HtmlTables.escape(headline.caption())),
-                Map.entry(
-                        "figures",
-                        run.plan().hasRaftGroups()
-                                ? HtmlTables.render(headline.table())
-                                : headline.tables().stream()
-                                        .map(HtmlTables::render)
-                                        .collect(Collectors.joining())),
-                Map.entry(
-                        "ratios",
-                        figures.peers().isEmpty() || run.plan().hasRaftGroups()
-                                ? ""
-                                : new RatioLanes(figures).render()),
+                Map.entry("figures", glance.stream().map(HtmlTables::render).collect(Collectors.joining())),
+                Map.entry("ratios", ratios),
                 Map.entry("promise", HtmlTables.escape(promise())),
                 Map.entry("clients", clients()),
                 Map.entry("loads", loads()),
                 Map.entry("machine", HtmlTables.render(tables.machine(environment))));
-        if (run.plan().hasRaftGroups()) {
-            final GroupFigures groups = new GroupFigures(figures);
-            final Map<String, String> own = new HashMap<>(parts);
+        return Page.render(templateOf(Page.resource(PeersPage.class, "peers.html"), kind), parts, charts);
+    }
 
-            own.put("ratios", HtmlTables.render(groups.ratios()));
-            return Page.render(
-                    Page.resource(PeersPage.class, "groups.html"),
-                    own,
-                    Stream.of(groups.charts(), CollectionCharts.of(figures), curves)
-                            .flatMap(List::stream)
-                            .toList());
-        }
-        return Page.render(
-                Page.resource(PeersPage.class, run.plan().hasEvents() ? "events.html" : "peers.html"), parts, curves);
+    /** Removes the elements that are meant for other kinds of page. */
+    private static String templateOf(final String html, final Kind kind) {
+        return CONDITIONAL.matcher(html).replaceAll(element -> {
+            final String name = element.group(1);
+            return element.group(2).contains(kind.name().toLowerCase(Locale.ROOT))
+                    ? Matcher.quoteReplacement("<" + name + ">" + templateOf(element.group(3), kind) + "</" + name + ">")
+                    : "";
+        });
     }
 
     private String headline() {
