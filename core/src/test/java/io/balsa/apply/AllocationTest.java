@@ -24,13 +24,13 @@ class AllocationTest {
     private final EgressRing egress = new EgressRing(1 << 14);
     private final ReplyCounter replies = new ReplyCounter();
     private final ApplyAgent agent = new ApplyAgent(
-            new EndlessLog(),
+            EndlessLog.withDuplicatesAndEvictions(),
             new EchoMachine(),
             sessions,
             TestLog.NO_MEMBERSHIPS,
             reads,
             egress,
-            TestLog.GATEWAY_ID,
+            EndlessLog.GATEWAY_ID,
             BATCH,
             1024);
     private final UnsafeBuffer query = new UnsafeBuffer(new byte[64]);

@@ -1,6 +1,7 @@
 package io.balsa.bench.jmh;
 
 import io.balsa.apply.ApplyAgent;
+import io.balsa.apply.EndlessLog;
 import io.balsa.apply.ReadQueue;
 import io.balsa.apply.SessionTable;
 import io.balsa.gateway.ring.EgressRing;
@@ -47,13 +48,13 @@ public class ApplyBenchmark {
     @Setup
     public void open() {
         agent = new ApplyAgent(
-                new EndlessCommands(COMMAND_BYTES),
+                EndlessLog.ofOneSession(COMMAND_BYTES, false),
                 new FixedAnswer(replyBytes),
                 new SessionTable(INITIAL_REPLY_BYTES),
                 (index, buffer, offset, length) -> {},
                 new ReadQueue(ReadQueue.minCapacity(MAX_QUERY_BYTES), MAX_QUERY_BYTES),
                 egress,
-                EndlessCommands.GATEWAY_ID,
+                EndlessLog.GATEWAY_ID,
                 batch,
                 replyBytes);
         agent.respond(true);

@@ -2,16 +2,26 @@ package io.balsa.bench.jmh;
 
 import io.balsa.bench.log.TemporaryFolder;
 import io.balsa.codec.EntryFrame;
+import io.balsa.gateway.port.ClientPort;
+import io.balsa.gateway.port.StatusSource;
+import io.balsa.gateway.ring.EgressRing;
+import io.balsa.gateway.ring.IngressRing;
+import io.balsa.network.FrameHandler;
+import io.balsa.network.NetworkCounters;
+import io.balsa.network.NodeIdentity;
+import io.balsa.network.Transport;
 import io.balsa.network.inprocess.InProcessNetwork;
 import io.balsa.node.FatalErrorPolicy;
 import io.balsa.node.Member;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeSetting;
+import io.balsa.node.PolledEnvironment;
 import io.balsa.node.RaftNode;
 import io.balsa.node.ThreadingMode;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.SplittableRandom;
 import java.util.function.Predicate;
 import java.util.logging.Level;
 import java.util.logging.Logger;
@@ -67,8 +77,7 @@ final class SteppedCluster implements AutoCloseable {
                 .mapToObj(nodeId -> new Member(nodeId, "127.0.0.1", FIRST_PORT + nodeId, FIRST_PORT + size + nodeId))
                 .toArray(Member[]::new);
         for (final int nodeId : nodeIds) {
-            final SteppedEnvironment environment =
-                    new SteppedEnvironment(nodeId, () -> nowNs, this::networkFor, payloadBytes);
+            final NodeEnvironment environment = new NodeEnvironment(nodeId, payloadBytes);
             final NodeConfig config = NodeConfig.builder()
                     .clusterId(1)
                     .nodeId(nodeId)
@@ -80,7 +89,6 @@ final class SteppedCluster implements AutoCloseable {
                     .set(NodeSetting.SEGMENT_BYTES, SEGMENT_BYTES)
                     .build();
             nodes.add(RaftNode.launch(environment, config, new FixedAnswer(), FatalErrorPolicy.log()));
-            ports.add(environment.port());
         }
         stepUntil(
                 "there is no leader",
@@ -94,13 +102,38 @@ final class SteppedCluster implements AutoCloseable {
         stepUntil("no session was opened", cluster -> cluster.leader.answers().sessionId() != 0);
     }
 
-    private InProcessNetwork networkFor(final int maxMessageLength) {
-        InProcessNetwork made = network;
-        if (made == null) {
-            made = new InProcessNetwork(maxMessageLength, nodeIds);
-            network = made;
+    /** The cluster's clock and network, a client, and a disk with a constant cost per sync. */
+    private final class NodeEnvironment extends PolledEnvironment {
+        private final int payloadBytes;
+
+        NodeEnvironment(final int nodeId, final int payloadBytes) {
+            super(new SteadyDisk(), () -> nowNs, new SplittableRandom(nodeId));
+            this.payloadBytes = payloadBytes;
         }
-        return made;
+
+        @Override
+        public Transport openTransport(
+                final NodeConfig config,
+                final NodeIdentity identity,
+                final FrameHandler handler,
+                final int maxMessageLength,
+                final NetworkCounters counters) {
+            if (network == null) {
+                network = new InProcessNetwork(maxMessageLength, nodeIds);
+            }
+            return network.join(identity.nodeId(), handler, counters, this::wakeUp);
+        }
+
+        @Override
+        public ClientPort openClientPort(
+                final NodeConfig config,
+                final long gatewayId,
+                final IngressRing ingress,
+                final EgressRing egress,
+                final StatusSource status) {
+            ports.add(new RingClient(gatewayId, ingress, egress, payloadBytes));
+            return ports.getLast();
+        }
     }
 
     private void stepUntil(final String problem, final Predicate<SteppedCluster> done) {

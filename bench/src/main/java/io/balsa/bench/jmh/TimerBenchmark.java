@@ -1,6 +1,7 @@
 package io.balsa.bench.jmh;
 
 import io.balsa.apply.ApplyAgent;
+import io.balsa.apply.EndlessLog;
 import io.balsa.apply.ReadQueue;
 import io.balsa.apply.SessionTable;
 import io.balsa.gateway.ring.EgressRing;
@@ -67,13 +68,13 @@ public class TimerBenchmark {
     @Setup
     public void start() {
         agent = new ApplyAgent(
-                EndlessCommands.withClock(COMMAND_BYTES),
+                EndlessLog.ofOneSession(COMMAND_BYTES, true),
                 new TimerLoad(use, pending),
                 new SessionTable(INITIAL_REPLY_BYTES),
                 (index, buffer, offset, length) -> {},
                 new ReadQueue(ReadQueue.minCapacity(MAX_QUERY_BYTES), MAX_QUERY_BYTES),
                 new EgressRing(RING_BYTES),
-                EndlessCommands.GATEWAY_ID,
+                EndlessLog.GATEWAY_ID,
                 Integer.MAX_VALUE,
                 COMMAND_BYTES);
         apply(1 + ENTRIES_PER_MS);
