@@ -98,7 +98,8 @@ final class StartTurns {
         details.put(
                 Starts.MISSED,
                 turns.stream().filter(turn -> turn.sent().shortfall() != null).count() / (double) turns.size());
-        if (turns.stream().anyMatch(turn -> turn.used().nodes().meanAllocatedBytes().isEmpty())) {
+        if (turns.stream()
+                .anyMatch(turn -> turn.used().nodes().meanAllocatedBytes().isEmpty())) {
             details.put(StartAllocation.UNCOUNTED, 1.0);
         }
         final Map<String, Double> percentiles = new LinkedHashMap<>();
@@ -129,8 +130,10 @@ final class StartTurns {
         final Disturbance disturbance = turn.disturbance();
         return new ForkRecord.Iteration(
                 1e9 / Math.max(1, turn.sent().commandsPerSecond()),
-                turn.perCommand(Math.max(1, turn.cpuNs() - turn.used().processes().compilerNs())),
-                turn.perCommand(Math.round(turn.used().nodes().meanAllocatedBytes().orElse(0))),
+                turn.perCommand(
+                        Math.max(1, turn.cpuNs() - turn.used().processes().compilerNs())),
+                turn.perCommand(
+                        Math.round(turn.used().nodes().meanAllocatedBytes().orElse(0))),
                 (int) turn.used().nodes().collections(),
                 null,
                 null,

@@ -42,7 +42,14 @@ public record LoadSpec(
             final double warmupSeconds,
             final double seconds) {
         final boolean isBounded = arrivals != null && outstanding > 0;
-        this(name, outstanding, arrivals, warmupSeconds, seconds, isBounded ? BOUNDED_DRAIN_SECONDS : DRAIN_SECONDS, false);
+        this(
+                name,
+                outstanding,
+                arrivals,
+                warmupSeconds,
+                seconds,
+                isBounded ? BOUNDED_DRAIN_SECONDS : DRAIN_SECONDS,
+                false);
     }
 
     /** Returns the closed-loop loads that the settings define. */

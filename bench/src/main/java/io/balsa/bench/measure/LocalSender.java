@@ -90,7 +90,11 @@ public final class LocalSender implements LoadSender {
         final long fromNs = window.measureFromNs();
         final long lengthNs = window.measuredNs();
         if (hlog == null) {
-            return run(load, window, end, (tag, kinds) -> new LatencyTrack(tag, fromNs, lengthNs, lengthNs, 0).splitBy(kinds));
+            return run(
+                    load,
+                    window,
+                    end,
+                    (tag, kinds) -> new LatencyTrack(tag, fromNs, lengthNs, lengthNs, 0).splitBy(kinds));
         }
         return workload == null ? runAndLog(load, window, end, hlog) : runWhileLogging(load, window, end, hlog);
     }

@@ -172,7 +172,10 @@ public final class BenchRun {
             return;
         }
         final List<String> missing = plan.missing(
-                loads.stream().map(load -> load.measured().load().name()).toList(), knee, failovers.size(), benchmarks.size());
+                loads.stream().map(load -> load.measured().load().name()).toList(),
+                knee,
+                failovers.size(),
+                benchmarks.size());
         final List<String> told = new ArrayList<>(problems);
         told.add("the run did not finish" + (missing.isEmpty() ? "" : ": missing=" + String.join(", ", missing)));
         save(told);
@@ -319,7 +322,8 @@ public final class BenchRun {
         }
     }
 
-    private void runLoad(final WarmLoads warm, final NodeObserver observer, final LoadSpec spec) throws IOException, InterruptedException {
+    private void runLoad(final WarmLoads warm, final NodeObserver observer, final LoadSpec spec)
+            throws IOException, InterruptedException {
         final ObservedLoad load = warm.measure(spec, plan.isOptional(spec), observer::measure);
         loads.add(load);
         saveUnfinished();

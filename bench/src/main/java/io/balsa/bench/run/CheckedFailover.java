@@ -45,7 +45,12 @@ record CheckedFailover(ProcessCluster cluster, BenchSettings settings, RunDirect
         try (WorkloadPort port = new WorkloadPort(cluster.clientConfig(), commands)) {
             port.awaitConnected(CONNECT_TIMEOUT);
             trial = FailoverTrial.run(
-                    port, load, before, cluster::awaitLeader, cluster::kill, directory.path().resolve(hlog));
+                    port,
+                    load,
+                    before,
+                    cluster::awaitLeader,
+                    cluster::kill,
+                    directory.path().resolve(hlog));
         }
         final int newLeaderId = cluster.awaitLeader();
         final BitSet lost = (BitSet) trial.acknowledged().clone();

@@ -69,7 +69,8 @@ final class KneeSweep {
         final int rate = search.next().orElseThrow();
         final String name = "knee-" + (steps.size() + 1) + "-" + rate;
         final LoadSpec load = LoadSpec.open(name, settings, rate, settings.seconds(BenchSetting.KNEE_SECONDS));
-        final KneeRecord.Step step = stepOf(warm.measure(load, false, observer::measure).measured());
+        final KneeRecord.Step step =
+                stepOf(warm.measure(load, false, observer::measure).measured());
         steps.add(step);
         progress.result(tell(step));
         search.onTried(step.kept());
@@ -94,7 +95,12 @@ final class KneeSweep {
                 response.getTotalCount() == 0 ? null : response.getValueAtPercentile(percentile);
         final boolean kept = failure == null && latencyNs != null && latencyNs <= objectiveNs;
         return new KneeRecord.Step(
-                load.load().ratePerSecond(), sent.commandsPerSecond(), latencyNs, kept, failure, ResultDirectory.hlog(load.load().name()));
+                load.load().ratePerSecond(),
+                sent.commandsPerSecond(),
+                latencyNs,
+                kept,
+                failure,
+                ResultDirectory.hlog(load.load().name()));
     }
 
     private String tell(final KneeRecord.Step step) {

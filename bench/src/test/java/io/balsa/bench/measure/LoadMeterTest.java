@@ -77,7 +77,8 @@ class LoadMeterTest {
     void shouldEndALoadWithItsEvent() throws Exception {
         final LoadSpec load = new LoadSpec("closed-1", 1, null, 0, 3_600, 0, true);
 
-        assertThat(meter(true).measure(untilFinished, load, null, _ -> {}).sent()).isSameAs(SENT);
+        assertThat(meter(true).measure(untilFinished, load, null, _ -> {}).sent())
+                .isSameAs(SENT);
     }
 
     @Test

@@ -94,11 +94,13 @@ class WarmLoadsTest {
             throws Exception {
         warm.warmUp(BenchSettings.of(Map.of("warmup.seconds", "1")), 256, List.of());
 
-        final MeasuredLoad measured = warm.measure(new LoadSpec("open", 0, Arrivals.constant(rate), 1, 4), true, load -> {
-                    final SentLoad sent =
-                            measurements++ == 0 ? sent(achieved, failure, "missed") : sent(rate, null, null);
-                    return observed(load, sent, ProcessUse.NONE);
-                }).measured();
+        final MeasuredLoad measured = warm.measure(
+                        new LoadSpec("open", 0, Arrivals.constant(rate), 1, 4), true, load -> {
+                            final SentLoad sent =
+                                    measurements++ == 0 ? sent(achieved, failure, "missed") : sent(rate, null, null);
+                            return observed(load, sent, ProcessUse.NONE);
+                        })
+                .measured();
 
         assertThat(measurements).isEqualTo(tries);
         assertThat(measured.isAboveCapacity()).isEqualTo(isAbove);

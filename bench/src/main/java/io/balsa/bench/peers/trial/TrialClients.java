@@ -151,7 +151,8 @@ final class TrialClients {
         final List<String> command = nodes.setup().java(TransferSender.class, 0, "-Xms" + heap, "-Xmx" + heap);
         final LoadProcesses started = new LoadProcesses(
                 Collections.nCopies(count, processes.local()), _ -> command, _ -> plan.log(), () -> {});
-        started.connect(i -> new TransferSender.Setup(plan.system(), store, i), TransferSender.Setup.class, CONNECT_SECONDS);
+        started.connect(
+                i -> new TransferSender.Setup(plan.system(), store, i), TransferSender.Setup.class, CONNECT_SECONDS);
         return started;
     }
 
@@ -249,7 +250,8 @@ final class TrialClients {
     /** Removes the intervals that do not count for an event from a file, and returns the sum of the others. */
     private static Histogram keepCounted(final Path file, final MeasuredLoad measured, final EventNotes notes)
             throws IOException {
-        final List<Histogram> intervals = HistogramLog.read(file, measured.load().name());
+        final List<Histogram> intervals =
+                HistogramLog.read(file, measured.load().name());
         final long originNs = measured.fromNs() - intervals.getFirst().getStartTimeStamp() * 1_000_000;
         intervals.removeIf(each -> each.getTotalCount() == 0
                 || !notes.counts(

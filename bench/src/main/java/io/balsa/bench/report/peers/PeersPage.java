@@ -86,9 +86,8 @@ public final class PeersPage {
     private String render(final List<Chart> curves) throws IOException {
         final Kind kind = run.plan().hasRaftGroups() ? Kind.GROUPS : run.plan().hasEvents() ? Kind.EVENTS : Kind.PEERS;
         final HeadlineTable headline = new HeadlineTable(run);
-        final String banner = kind == Kind.PEERS
-                ? PeersBanner.render(figures, run.withoutFigures())
-                : PeersBanner.failures(run);
+        final String banner =
+                kind == Kind.PEERS ? PeersBanner.render(figures, run.withoutFigures()) : PeersBanner.failures(run);
         final List<Table> glance = kind == Kind.GROUPS ? List.of(headline.table()) : headline.tables();
         final List<Chart> charts = new ArrayList<>();
         String ratios = "";
@@ -121,7 +120,8 @@ public final class PeersPage {
         return CONDITIONAL.matcher(html).replaceAll(element -> {
             final String name = element.group(1);
             return element.group(2).contains(kind.name().toLowerCase(Locale.ROOT))
-                    ? Matcher.quoteReplacement("<" + name + ">" + templateOf(element.group(3), kind) + "</" + name + ">")
+                    ? Matcher.quoteReplacement(
+                            "<" + name + ">" + templateOf(element.group(3), kind) + "</" + name + ">")
                     : "";
         });
     }

@@ -173,7 +173,8 @@ final class TrialTest {
         assertThat(trial.loads()).singleElement().satisfies(figures -> {
             assertThat(figures.failure()).isNull();
             assertThat(figures.clientMicrosPerCommand()).isPositive();
-            assertThat(LatencySummary.of(HistogramLog.sum(PeersDirectory.open(folder).readHistograms(figures.hlog(), load.key()))))
+            assertThat(LatencySummary.of(
+                            HistogramLog.sum(PeersDirectory.open(folder).readHistograms(figures.hlog(), load.key()))))
                     .isEqualTo(figures.latency());
         });
     }
