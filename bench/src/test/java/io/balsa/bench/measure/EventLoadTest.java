@@ -48,7 +48,7 @@ class EventLoadTest {
         final List<SentLoad> sent = send(Orders.class, closed, open);
 
         for (final LoadSpec load : List.of(closed, open)) {
-            final SentLoad result = sent.get(load == closed ? 0 : 1);
+            final SentLoad result = sent.get(load.equals(closed) ? 0 : 1);
             assertThat(result.failure()).isNull();
             assertThat(result.outcomes().receivedEvents()).isEqualTo(4 * result.completed());
             assertThat(result.outcomes().missedEvents()).isZero();
