@@ -119,7 +119,7 @@ final class Applier {
             return progress.hasFailed() || progress.has(OpenWork.RETRY);
         }
         final long index = progress.appliedIndex();
-        return (index < readableIndex && !progress.lacksRoom())
+        return (index < readableIndex && entries.hasRoom())
                 || progress.has(OpenWork.CURSOR | OpenWork.SPLIT | OpenWork.REPLIES | OpenWork.RETRY)
                 || (progress.has(OpenWork.EXCEPTIONS) && exceptions().isJustConfirmed())
                 || (progress.has(OpenWork.QUERIES | OpenWork.EVENTS)

@@ -159,7 +159,7 @@ final class EntryBatches {
             progress.unmark(OpenWork.CURSOR);
         }
         final long untilIndex = Math.min(progress.commitIndex(), nextHashIndex);
-        final int count = progress.appliedIndex() < untilIndex && !progress.lacksRoom()
+        final int count = progress.appliedIndex() < untilIndex && hasRoom()
                 ? applyUntil(untilIndex, limit, scratch)
                 : 0;
         if (progress.appliedIndex() == nextHashIndex && !state.splits.isTentative()) {
@@ -167,6 +167,11 @@ final class EntryBatches {
             nextHashIndex = state.hashes.nextIndex();
         }
         return count;
+    }
+
+    /** Returns whether there is room for what the next batch writes and sends. */
+    boolean hasRoom() {
+        return !progress.lacksRoom() && !(tracksSessions && state.events.isPaused());
     }
 
     private int applyUntil(final long untilIndex, final WorkLimit limit, final ApplyScratch scratch) {

@@ -11,6 +11,9 @@ import org.agrona.MutableDirectBuffer;
  * Keeps the events of a leader within one {@linkplain ReplyRoom#eventShare share} of memory. Commands wait while reading {@link Subscriber}s
  * have that much to read. The events of stuck ones are discarded beyond twice that much.
  *
+ * <p>The commands and timers that are already in the log may send far more than expected. So at half of the limit, the leader also stops
+ * applying them until its subscribers have read.
+ *
  * <p>Threading: the duty cycle, while it has the state. Allocates nothing.
  */
 public final class EventRoom {
@@ -68,6 +71,7 @@ public final class EventRoom {
     /** Called when this replica does not lead. */
     public void follow() {
         events.lead(0);
+        events.pause(false);
     }
 
     /** Returns whether enough has changed for a {@link #look} before the next tick. */
@@ -109,6 +113,8 @@ public final class EventRoom {
         }
         // Subscribers may share their events.
         unreadBytes = Math.min(unreadWeight, events.usedBytes());
+        // The first request of a subscriber waits for the entries of earlier terms.
+        events.pause(unreadBytes > shareBytes && events.isHalfFull() && events.calls().progress().appliedTerm() == term);
         isTelling |= events.releasedWeight() - toldWeight >= TOLD_WEIGHT;
         lookedChange = events.changedWeight();
         lookedNs = nowNs;

@@ -39,6 +39,7 @@ final class SessionEvents implements Events {
     private LongConsumer listener = sessionId -> {};
     private boolean isActive;
     private boolean isReleasedByLog;
+    private boolean isPaused;
     /** Sessions below this id are older than the term of this leader. 0 on a follower. */
     private long firstIndexOfTerm;
 
@@ -99,6 +100,19 @@ final class SessionEvents implements Events {
                 cut(queues.get(i), Math.max(0, maxWeight));
             }
         }
+    }
+
+    boolean isHalfFull() {
+        return store != null && exceeds(sessions.maxReplyBytes() / 2, MAX_HEAP_BYTES / 2);
+    }
+
+    /** Sets whether entries must wait, because their events could push out others that subscribers are about to read. */
+    void pause(final boolean isWaiting) {
+        isPaused = isWaiting;
+    }
+
+    boolean isPaused() {
+        return isPaused;
     }
 
     private static long lowered(final long limit) {

@@ -8,6 +8,8 @@ import io.balsa.codec.SessionOpenPayload;
 import io.balsa.codec.SplitVerdict;
 import io.balsa.codec.TermStart;
 import io.balsa.codec.sbe.entry.CommandEntryDecoder;
+import io.balsa.codec.sbe.entry.EventsReleaseEntryDecoder;
+import io.balsa.codec.sbe.entry.EventsReleaseEntryDecoder.QueuesDecoder;
 import io.balsa.codec.sbe.entry.MessageHeaderDecoder;
 import io.balsa.codec.sbe.entry.SessionCloseEntryDecoder;
 import io.balsa.codec.sbe.entry.SessionOpenEntryDecoder;
@@ -15,6 +17,7 @@ import io.balsa.codec.sbe.entry.TimeEntryDecoder;
 import io.balsa.codec.sbe.entry.VersionEntryDecoder;
 import io.balsa.log.state.Origin;
 import java.time.Instant;
+import java.util.StringJoiner;
 import org.agrona.DirectBuffer;
 
 /**
@@ -86,6 +89,7 @@ final class EntryText {
                 time.wrapAndApplyHeader(buffer, offset, header);
                 yield "time=" + Instant.ofEpochMilli(time.timeMs());
             }
+            case EntryType.EVENTS_RELEASE -> releases(buffer, offset, length);
             case EntryType.SPLIT_VERDICT -> {
                 if (length < SplitVerdict.LENGTH) {
                     yield PrintableText.bytes(buffer, offset, length);
@@ -95,6 +99,19 @@ final class EntryText {
             }
             default -> PrintableText.bytes(buffer, offset, length);
         };
+    }
+
+    private String releases(final DirectBuffer buffer, final int offset, final int length) {
+        final int headLength = HEADER_LENGTH + QueuesDecoder.HEADER_SIZE;
+        final QueuesDecoder queues = length < headLength
+                ? null
+                : new EventsReleaseEntryDecoder().wrapAndApplyHeader(buffer, offset, header).queues();
+        if (queues == null || length != headLength + queues.count() * QueuesDecoder.sbeBlockLength()) {
+            return PrintableText.bytes(buffer, offset, length);
+        }
+        final StringJoiner text = new StringJoiner(", ");
+        queues.forEach(queue -> text.add("session=" + queue.sessionId() + " before=" + queue.firstNumber()));
+        return text.toString();
     }
 
     private String command(final DirectBuffer buffer, final int offset, final int length) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.codec.EntryType;
 import io.balsa.codec.sbe.entry.CommandEntryEncoder;
+import io.balsa.codec.sbe.entry.EventsReleaseEntryEncoder;
 import io.balsa.codec.sbe.entry.MessageHeaderEncoder;
 import io.balsa.codec.sbe.entry.VersionEntryEncoder;
 import io.balsa.kv.KvHarness;
@@ -30,6 +31,18 @@ class EntryTextTest {
 
         assertThat(text.describe(EntryType.VERSION, payload, 0, length)).isEqualTo("commandVersion=3");
         assertThat(text.describe(EntryType.VERSION, payload, 0, length - 1)).startsWith("0x");
+    }
+
+    @Test
+    void shouldNameTheEventsThatAnEntryReleases() {
+        final EventsReleaseEntryEncoder entry =
+                new EventsReleaseEntryEncoder().wrapAndApplyHeader(payload, 0, new MessageHeaderEncoder());
+        entry.queuesCount(2).next().sessionId(3).firstNumber(70).next().sessionId(4).firstNumber(9);
+
+        assertThat(text.describe(EntryType.EVENTS_RELEASE, payload, 0, entry.limit()))
+                .isEqualTo("session=3 before=70, session=4 before=9");
+        assertThat(text.describe(EntryType.EVENTS_RELEASE, payload, 0, entry.limit() - 1))
+                .startsWith("0x");
     }
 
     @Test

@@ -41,7 +41,7 @@ class FeedTest {
 
     @ParameterizedTest
     @CsvSource({"INLINE,1", "INLINE,-1", "NODE,1", "NODE,-1", "HOST,1", "HOST,-1"})
-    void shouldDeliverABurstOfACommandOrOfTimersAndThenFreeIt(final Front front, final int sign) {
+    void shouldDeliverABurstOfACommandOrOfTimersAndThenFreeIt(final Front front, final long sign) {
         start(front, (config, nodeId) -> {});
         final Reader reader = subscribe(0);
 
@@ -107,6 +107,29 @@ class FeedTest {
         slow.eventNs = 0;
         cluster.run(2);
         assertWhole(slow, quick);
+    }
+
+    /** The commands in the log, and the timers, send four times the whole budget. */
+    @ParameterizedTest
+    @CsvSource({"INLINE,false", "NODE,false", "HOST,false", "INLINE,true"})
+    void shouldLoseNothingWhenEntriesInTheLogSuddenlySendMuch(final Front front, final boolean hasTimers) {
+        start(front, (config, nodeId) -> config.set(NodeSetting.SESSION_REPLY_BYTES, SMALL_BUDGET / 4)
+                .set(NodeSetting.APPLY_BATCH, hasTimers ? 1024 : 2));
+        final Reader reader = subscribe(20);
+        final LoadedCaller trader = cluster.connect();
+
+        if (hasTimers) {
+            sendOnce(trader, -250_000);
+        } else {
+            trader.commands.send(20_000, number -> number > 10_000 && number <= 10_050 ? 5_000 : 0);
+        }
+        cluster.run(1);
+        trader.commands.stop();
+        cluster.run(10);
+
+        assertThat(published()).isEqualTo(250_000);
+        assertWhole(reader);
+        assertThat(trader.failures).isEmpty();
     }
 
     /** The acknowledgements of this client are behind its own commands. */
