@@ -159,9 +159,8 @@ final class EntryBatches {
             progress.unmark(OpenWork.CURSOR);
         }
         final long untilIndex = Math.min(progress.commitIndex(), nextHashIndex);
-        final int count = progress.appliedIndex() < untilIndex && hasRoom()
-                ? applyUntil(untilIndex, limit, scratch)
-                : 0;
+        final int count =
+                progress.appliedIndex() < untilIndex && hasRoom() ? applyUntil(untilIndex, limit, scratch) : 0;
         if (progress.appliedIndex() == nextHashIndex && !state.splits.isTentative()) {
             state.hashes.onApplied(nextHashIndex);
             nextHashIndex = state.hashes.nextIndex();

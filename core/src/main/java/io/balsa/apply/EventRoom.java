@@ -114,7 +114,9 @@ public final class EventRoom {
         // Subscribers may share their events.
         unreadBytes = Math.min(unreadWeight, events.usedBytes());
         // The first request of a subscriber waits for the entries of earlier terms.
-        events.pause(unreadBytes > shareBytes && events.isHalfFull() && events.calls().progress().appliedTerm() == term);
+        events.pause(unreadBytes > shareBytes
+                && events.isHalfFull()
+                && events.calls().progress().appliedTerm() == term);
         isTelling |= events.releasedWeight() - toldWeight >= TOLD_WEIGHT;
         lookedChange = events.changedWeight();
         lookedNs = nowNs;

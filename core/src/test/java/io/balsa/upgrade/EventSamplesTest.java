@@ -61,7 +61,11 @@ class EventSamplesTest {
                 assertThat(next).as("the node has closed the connection").isNotEmpty();
                 text.append(new String(next, ISO_8859_1));
             }
-            return Pattern.compile("<event-\\d+>").matcher(text).results().map(MatchResult::group).toList();
+            return Pattern.compile("<event-\\d+>")
+                    .matcher(text)
+                    .results()
+                    .map(MatchResult::group)
+                    .toList();
         }
     }
 
@@ -81,7 +85,8 @@ class EventSamplesTest {
         }
 
         @Override
-        public void query(final DirectBuffer query, final int offset, final int length, final ResponseWriter response) {}
+        public void query(
+                final DirectBuffer query, final int offset, final int length, final ResponseWriter response) {}
 
         @Override
         public void onSessionOpened(final long sessionId) {

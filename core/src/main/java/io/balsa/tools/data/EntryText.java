@@ -105,7 +105,9 @@ final class EntryText {
         final int headLength = HEADER_LENGTH + QueuesDecoder.HEADER_SIZE;
         final QueuesDecoder queues = length < headLength
                 ? null
-                : new EventsReleaseEntryDecoder().wrapAndApplyHeader(buffer, offset, header).queues();
+                : new EventsReleaseEntryDecoder()
+                        .wrapAndApplyHeader(buffer, offset, header)
+                        .queues();
         if (queues == null || length != headLength + queues.count() * QueuesDecoder.sbeBlockLength()) {
             return PrintableText.bytes(buffer, offset, length);
         }

@@ -37,7 +37,13 @@ class EntryTextTest {
     void shouldNameTheEventsThatAnEntryReleases() {
         final EventsReleaseEntryEncoder entry =
                 new EventsReleaseEntryEncoder().wrapAndApplyHeader(payload, 0, new MessageHeaderEncoder());
-        entry.queuesCount(2).next().sessionId(3).firstNumber(70).next().sessionId(4).firstNumber(9);
+        entry.queuesCount(2)
+                .next()
+                .sessionId(3)
+                .firstNumber(70)
+                .next()
+                .sessionId(4)
+                .firstNumber(9);
 
         assertThat(text.describe(EntryType.EVENTS_RELEASE, payload, 0, entry.limit()))
                 .isEqualTo("session=3 before=70, session=4 before=9");

@@ -113,8 +113,10 @@ class FeedTest {
     @ParameterizedTest
     @CsvSource({"INLINE,false", "NODE,false", "HOST,false", "INLINE,true"})
     void shouldLoseNothingWhenEntriesInTheLogSuddenlySendMuch(final Front front, final boolean hasTimers) {
-        start(front, (config, nodeId) -> config.set(NodeSetting.SESSION_REPLY_BYTES, SMALL_BUDGET / 4)
-                .set(NodeSetting.APPLY_BATCH, hasTimers ? 1024 : 2));
+        start(
+                front,
+                (config, nodeId) -> config.set(NodeSetting.SESSION_REPLY_BYTES, SMALL_BUDGET / 4)
+                        .set(NodeSetting.APPLY_BATCH, hasTimers ? 1024 : 2));
         final Reader reader = subscribe(20);
         final LoadedCaller trader = cluster.connect();
 
