@@ -170,6 +170,41 @@
       </dependency>
       <dependency>
         <groupId>io.balsa</groupId>
+        <artifactId>balsa-base</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.balsa</groupId>
+        <artifactId>balsa-log</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.balsa</groupId>
+        <artifactId>balsa-transport</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.balsa</groupId>
+        <artifactId>balsa-statemachine</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.balsa</groupId>
+        <artifactId>balsa-node</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.balsa</groupId>
+        <artifactId>balsa-tools</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.balsa</groupId>
+        <artifactId>balsa-kv</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.balsa</groupId>
         <artifactId>balsa-protobuf</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -769,7 +804,7 @@
         <test.timeout>600 s</test.timeout>
       </properties>
     </profile>
-    <!-- If -pl names one folder, that module must have a test that -Dtest names. Otherwise a misspelt name would pass. -->
+    <!-- If -pl names one module, that module must have a test that -Dtest names. Otherwise a misspelt name would pass. -->
     <profile>
       <id>named-tests</id>
       <activation>
@@ -794,8 +829,8 @@
                 </goals>
                 <configuration>
                   <name>failIfNoTests</name>
-                  <value>${session.request.selectedProjects} ${project.basedir}</value>
-                  <regex>^\[(?:\./)?(.+?)/?\] .*/\1$</regex>
+                  <value>${session.request.selectedProjects} ${project.basedir} :${project.artifactId}</value>
+                  <regex>^\[(?:\./)?(.+?)/?\] (?:.*/\1 :\S+|.* \1)$</regex>
                   <replacement>true</replacement>
                   <failIfNoMatch>false</failIfNoMatch>
                 </configuration>
@@ -843,7 +878,7 @@
     <profile>
       <id>peers</id>
       <modules>
-        <module>peers</module>
+        <module>bench/peers</module>
       </modules>
     </profile>
     <!-- What Maven Central requires of the libraries. docs/internals/releasing.md shows the commands. -->

@@ -60,7 +60,7 @@ all_test_classes() {
 # Reads paths, and prints the folders of their Maven modules.
 modules_of() {
   local folder
-  sed -n 's,^peers/src/.*,peers/aeron,p; s,/src/.*,,p; s,/pom\.xml$,,p' | sort -u | while IFS= read -r folder; do
+  sed -n 's,^bench/peers/src/.*,bench/peers/aeron,p; s,/src/.*,,p; s,/pom\.xml$,,p' | sort -u | while IFS= read -r folder; do
     if [[ $folder != examples/* && $folder != .mvn/* && -f $folder/pom.xml ]]; then echo "$folder"; fi
   done
 }
@@ -76,7 +76,7 @@ code_of() {
   local module
   for module in $(modules_for all "$@"); do
     echo "^$module/(pom\\.xml|src/(main|fixtures|test/shared)/)"
-    [ "$module" != core ] || echo '^(scripts|profiles)/'
+    [[ $module != core && $module != core/base ]] || echo '^(scripts|profiles|core/src/fixtures)/'
   done
 }
 
@@ -89,10 +89,10 @@ inputs_of() {
     allocation) code_of bench ;;
     javadoc) code_of core ;;
     package | rehearsal-*) code_of dist && echo '^dist/|^docs/|\.md$|pom\.xml$' ;;
-    simulation*) code_of simulator && echo '^simulator/src/' ;;
+    simulation*) code_of core/simulator && echo '^core/simulator/src/' ;;
     overload | processes) code_of bench/faults && echo '^bench/faults/|/mutations/' ;;
     api | projects) echo '/src/(main|fixtures)/|pom\.xml$|^(\.ci/released|examples/projects/)' ;;
-    long-peers) code_of peers peers/* && echo ^peers/ ;;
+    long-peers) code_of bench/peers bench/peers/* && echo ^bench/peers/ ;;
     *)
       [ $# -gt 1 ] || { echo . && return; }
       for module in $(printf '%s\n' "${@:2}" | modules_of); do
@@ -100,8 +100,8 @@ inputs_of() {
       done
       echo ^bench/fixtures/samples/
       # What the tests and their helpers read outside their module.
-      dirname "${@:2}" | sort -u | xargs -I % find % -maxdepth 1 -type f -exec grep -ohE '"\.\./[.a-z][a-z][A-Za-z/.-]*|[A-Za-z-]+\.(md|args|txt)"' {} + |
-        sed 's,^"\.\./,^,; s,"$,$,' | sort -u || true
+      dirname "${@:2}" | sort -u | xargs -I % find % -maxdepth 1 -type f -exec grep -ohE '"(\.\./)+[.a-z][a-z][A-Za-z/.-]*|[A-Za-z-]+\.(md|args|txt)"' {} + |
+        sed 's,^"\(\.\./\)*,^,; s,"$,$,' | sort -u || true
       ;;
   esac
 }

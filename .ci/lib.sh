@@ -38,7 +38,7 @@ read_reports() {
     function value(name) { return match($0, " " name "=\"[^\"]*") ? substr($0, RSTART + length(name) + 3, RLENGTH - length(name) - 3) : "" }
     function seconds(    text) { text = value("time"); gsub(/,/, "", text); return text }
     /^<testsuite / {
-      module = FILENAME; sub(/^\.\//, "", module); sub(/\/target\/.*/, "", module); sub(/^peers.*/, "peers", module)
+      module = FILENAME; sub(/^\.\//, "", module); sub(/\/target\/.*/, "", module); sub(/^bench\/peers.*/, "bench/peers", module)
       class = value("name"); sub(/\$.*/, "", class); file = class; gsub(/\./, "/", file); sub(/.*\./, "", class)
       file = module "/src/test/java/" file ".java"
       print "class", file, seconds(), value("tests"), value("failures") + value("errors"), value("skipped")
@@ -157,8 +157,8 @@ stage_javadoc() {
 stage_package() {
   local bare
   need_build || return
-  # peers only lists modules. The empty jar that jar:jar makes for it is not shipped.
-  bare=$(find ./{*,*/*}/target -maxdepth 1 -name '*.jar' ! -name '*-javadoc.jar' ! -path './peers/*' \
+  # bench/peers only lists modules. The empty jar that jar:jar makes for it is not shipped.
+  bare=$(find ./{*,*/*}/target -maxdepth 1 -name '*.jar' ! -name '*-javadoc.jar' ! -path './bench/peers/*' \
     -exec grep -L META-INF/LICENSE {} + 2>/dev/null)
   [ -z "$bare" ] || { echo "a jar lacks META-INF/LICENSE: jars=${bare//$'\n'/,}; check project.home in its POM" >&2 && return 1; }
   "${LIMIT[@]}" dist/try

@@ -84,7 +84,7 @@ find_browser() {
 
 # Prints the version of etcd that the gateway reports.
 reference_etcd() {
-  sed -n 's/.* VERSION = "\(.*\)";/\1/p' etcd/src/main/java/io/balsa/etcd/MaintenanceService.java
+  sed -n 's/.* VERSION = "\(.*\)";/\1/p' extensions/etcd/src/main/java/io/balsa/etcd/MaintenanceService.java
 }
 
 etcd_on_path() {

@@ -2,17 +2,21 @@
 
 RELEASE=1f54746
 RELEASES=$PWD/target/releases
-RELEASED_API=.ci/released-api.txt
-# The modules whose classes are promised. See docs/reference/versions.md.
-LIBRARIES="consensus core codecs micrometer protobuf rocksdb ranges etcd testkit"
+RELEASED_API=$PWD/.ci/released-api.txt
 # The promised part of bench.
 WORKLOADS=bench/src/main/java/io/balsa/bench/workload
 JAPICMP=0.23.1
 
+# libraries: prints the modules in this folder that have promised classes, without bench. See docs/reference/versions.md.
+libraries() {
+  { find ./{*,*/*}/src/main/java -name '*.java' 2>/dev/null || true; } |
+    { grep -Ff <(sed -nE '/#/d; s/[$(].*//; y,.,/,; s,^io.*,/java/&.java,p' "$RELEASED_API") || true; } | sed 's,^\./,,; s,/src/.*,,; /^bench$/d' | sort -u
+}
+
 # library_jars: prints the plain jars of the libraries that were built in this folder.
 library_jars() {
   local module
-  for module in $LIBRARIES bench; do compgen -G "$module/target/balsa-$module-*.jar" || true; done | grep -vE -- '-(sources|javadoc|tests)\.jar$'
+  for module in $(libraries) bench; do compgen -G "$module/target/balsa-*.jar" || true; done | grep -vE -- '-(sources|javadoc|tests)\.jar$'
 }
 
 # build_workloads: compiles that part alone, because all of bench takes long.
@@ -29,8 +33,8 @@ build_release() (
   mkdir -p "$RELEASES" && place=$(mktemp -d) && jars=$(mktemp -d "$RELEASES/.$RELEASE.XXXXXX") || exit
   trap 'rm -rf "$place" "$jars"' EXIT
   git archive "$RELEASE" | tar -x -C "$place" && cd "$place" &&
-    "${LIMIT[@]}" "$MAVEN" -B -ntp -q -pl "${LIBRARIES// /,}" -am package -Dmaven.test.skip=true && build_workloads &&
-    mv ranges/target/ranges.jar "$RELEASES/$RELEASE-ranges.jar" && mv core/target/balsa.jar "$RELEASES/$RELEASE.jar" &&
+    "${LIMIT[@]}" "$MAVEN" -B -ntp -q -pl "$(libraries | paste -sd , -)" -am package -Dmaven.test.skip=true && build_workloads &&
+    mv "$(find . -name ranges.jar)" "$RELEASES/$RELEASE-ranges.jar" && mv core/target/balsa.jar "$RELEASES/$RELEASE.jar" &&
     library_jars | xargs -I {} cp {} "$jars" && mv "$jars" "$RELEASES/$RELEASE"
 )
 
@@ -40,8 +44,8 @@ compare_api() {
   [ -f "$tool" ] || maven -q -N dependency:copy "-DoutputDirectory=$RELEASES" \
     "-Dartifact=com.github.siom79.japicmp:japicmp:$JAPICMP:jar:jar-with-dependencies" || return
   if "$JAVA_HOME/bin/java" -XX:TieredStopAtLevel=1 -jar "$tool" --old "$(printf '%s\n' "$RELEASES/$RELEASE"/balsa-*.jar | paste -sd ';' -)" \
-    --new "$(library_jars | paste -sd ';' -)" --include "$(sed -n '/#/d; s/(.*//; /^io/p' $RELEASED_API | paste -sd ';' -)" \
-    --exclude "$(grep '^io.*#' $RELEASED_API | paste -sd ';' -)" \
+    --new "$(library_jars | paste -sd ';' -)" --include "$(sed -n '/#/d; s/(.*//; /^io/p' "$RELEASED_API" | paste -sd ';' -)" \
+    --exclude "$(grep '^io.*#' "$RELEASED_API" | paste -sd ';' -)" \
     --ignore-missing-classes --only-incompatible --error-on-binary-incompatibility --error-on-source-incompatibility >"$report" 2>&1; then
     echo "the API of $RELEASE is kept"
   else

@@ -64,7 +64,7 @@
   -->
   <module name="SuppressionSingleFilter">
     <property name="checks" value="MissingJavadoc.*"/>
-    <property name="files" value="[\\/](simulator|faults)[\\/]src[\\/]|[\\/]io[\\/]balsa[\\/]ranges[\\/]\w+[\\/]|[\\/]core[\\/]src[\\/]main[\\/]java[\\/]io[\\/]balsa[\\/]\w+[\\/](?!history|membership|progress)\w+[\\/]"/>
+    <property name="files" value="[\\/](simulator|faults)[\\/]src[\\/]|[\\/]io[\\/]balsa[\\/]ranges[\\/]\w+[\\/]|[\\/]core[\\/](?!consensus|testkit)\w+[\\/]src[\\/]main[\\/]java[\\/]io[\\/]balsa[\\/]\w+[\\/](?!history|membership|progress)\w+[\\/]"/>
   </module>
   <module name="JavadocPackage"/>
 

@@ -11,19 +11,52 @@
 
   <artifactId>balsa-core</artifactId>
   <name>Balsa Core</name>
-  <description>The library around balsa-consensus: log, snapshots, transport, client, node, and a key-value store on top.</description>
+  <description>The whole library in one jar: log, transport, state machine, nodes and hosts, a key-value store, and the command line.</description>
 
   <properties>
-    <consensus.sources>${project.basedir}/../consensus/src/main/java</consensus.sources>
-    <sbe.source>${project.basedir}/src/main/sbe</sbe.source>
-    <sbe.output>${project.build.directory}/generated-sources/sbe</sbe.output>
-    <sbe.stamp>${project.build.directory}/sbe.stamp</sbe.stamp>
+    <library.sources>${project.basedir}/src/main/java${path.separator}${project.basedir}/consensus/src/main/java${path.separator}${project.basedir}/base/target/generated-sources/sbe${path.separator}${project.basedir}/base/src/main/java${path.separator}${project.basedir}/log/src/main/java${path.separator}${project.basedir}/transport/src/main/java${path.separator}${project.basedir}/statemachine/src/main/java${path.separator}${project.basedir}/node/src/main/java${path.separator}${project.basedir}/tools/src/main/java${path.separator}${project.basedir}/kv/src/main/java</library.sources>
   </properties>
 
   <dependencies>
     <dependency>
       <groupId>io.balsa</groupId>
       <artifactId>balsa-consensus</artifactId>
+    </dependency>
+    <!-- The classes of these parts are copied into this jar. So its users get one jar, and one module on the module path. -->
+    <dependency>
+      <groupId>io.balsa</groupId>
+      <artifactId>balsa-base</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.balsa</groupId>
+      <artifactId>balsa-log</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.balsa</groupId>
+      <artifactId>balsa-transport</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.balsa</groupId>
+      <artifactId>balsa-statemachine</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.balsa</groupId>
+      <artifactId>balsa-node</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.balsa</groupId>
+      <artifactId>balsa-tools</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.balsa</groupId>
+      <artifactId>balsa-kv</artifactId>
+      <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>org.agrona</groupId>
@@ -81,68 +114,40 @@
 
   <build>
     <plugins>
-      <!--
-        Flyweights for every schema in src/main/sbe (fragments that schemas include live in a folder below it). They are
-        made again only when a schema, a fragment or this file is newer than the stamp: unchanged sources keep their
-        times, so that nothing is recompiled.
-      -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-antrun-plugin</artifactId>
         <executions>
+          <!-- Unchanged classes keep their times, so that no other module is compiled again. -->
           <execution>
-            <id>sbe</id>
-            <phase>generate-sources</phase>
+            <id>parts</id>
+            <phase>process-resources</phase>
             <goals>
               <goal>run</goal>
             </goals>
             <configuration>
-              <target xmlns:unless="ant:unless">
-                <uptodate property="sbe.fresh" targetfile="${sbe.stamp}">
-                  <srcresources>
-                    <fileset dir="${sbe.source}" includes="**/*.xml"/>
-                    <file file="${project.basedir}/pom.xml"/>
-                  </srcresources>
-                </uptodate>
-                <sequential unless:set="sbe.fresh">
-                  <!-- First, so that an interrupted run is repeated. -->
-                  <delete file="${sbe.stamp}" quiet="true"/>
-                  <delete dir="${sbe.output}" quiet="true"/>
-                  <mkdir dir="${sbe.output}"/>
-                  <apply executable="${java.home}/bin/java" parallel="true" resultproperty="sbe.result" errorproperty="sbe.errors">
-                    <arg line="${jvm.flags}"/>
-                    <arg value="-Dsbe.output.dir=${sbe.output}"/>
-                    <arg value="-Dsbe.target.language=Java"/>
-                    <arg value="-Dsbe.java.generate.interfaces=false"/>
-                    <arg value="-Dsbe.generate.ir=false"/>
-                    <arg value="-Dsbe.xinclude.aware=true"/>
-                    <arg value="-Dsbe.validation.stop.on.error=true"/>
-                    <arg value="-Dsbe.validation.warnings.fatal=true"/>
-                    <arg value="-cp"/>
-                    <arg pathref="maven.plugin.classpath"/>
-                    <arg value="uk.co.real_logic.sbe.SbeTool"/>
-                    <fileset dir="${sbe.source}" includes="*.xml"/>
-                  </apply>
-                  <fail message="A schema in ${sbe.source} is refused: ${sbe.errors}">
-                    <condition>
-                      <not>
-                        <equals arg1="${sbe.result}" arg2="0"/>
-                      </not>
-                    </condition>
-                  </fail>
-                  <touch file="${sbe.stamp}" verbose="false"/>
-                </sequential>
+              <target>
+                <sync todir="${project.build.outputDirectory}/io" granularity="0">
+                  <fileset dir="${project.basedir}/base/target/classes/io"/>
+                  <fileset dir="${project.basedir}/log/target/classes/io"/>
+                  <fileset dir="${project.basedir}/transport/target/classes/io"/>
+                  <fileset dir="${project.basedir}/statemachine/target/classes/io"/>
+                  <fileset dir="${project.basedir}/node/target/classes/io"/>
+                  <fileset dir="${project.basedir}/tools/target/classes/io"/>
+                  <fileset dir="${project.basedir}/kv/target/classes/io"/>
+                  <preserveintarget>
+                    <or>
+                      <filename name="balsa/package-info.class"/>
+                      <present targetdir="${project.basedir}/src/fixtures/java/io">
+                        <regexpmapper from="^([^$]*)([$].*)?[.]class$" to="\1.java"/>
+                      </present>
+                    </or>
+                  </preserveintarget>
+                </sync>
               </target>
             </configuration>
           </execution>
         </executions>
-        <dependencies>
-          <dependency>
-            <groupId>uk.co.real-logic</groupId>
-            <artifactId>sbe-tool</artifactId>
-            <version>${sbe.version}</version>
-          </dependency>
-        </dependencies>
       </plugin>
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
@@ -156,8 +161,15 @@
             </goals>
             <configuration>
               <sources>
-                <source>${project.basedir}/../consensus/src/fixtures/java</source>
-                <source>${project.basedir}/../consensus/src/test/shared</source>
+                <source>consensus/src/fixtures/java</source>
+                <source>consensus/src/test/shared</source>
+                <source>base/src/test/shared</source>
+                <source>log/src/test/shared</source>
+                <source>transport/src/test/shared</source>
+                <source>statemachine/src/test/shared</source>
+                <source>node/src/test/shared</source>
+                <source>tools/src/test/shared</source>
+                <source>kv/src/test/shared</source>
               </sources>
             </configuration>
           </execution>
@@ -170,8 +182,27 @@
             </goals>
             <configuration>
               <sources>
-                <source>${sbe.output}</source>
                 <source>src/fixtures/java</source>
+              </sources>
+            </configuration>
+          </execution>
+          <!-- After the compiler has run, for the jar of sources. -->
+          <execution>
+            <id>sources-of-parts</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>add-source</goal>
+            </goals>
+            <configuration>
+              <sources>
+                <source>base/target/generated-sources/sbe</source>
+                <source>base/src/main/java</source>
+                <source>log/src/main/java</source>
+                <source>transport/src/main/java</source>
+                <source>statemachine/src/main/java</source>
+                <source>node/src/main/java</source>
+                <source>tools/src/main/java</source>
+                <source>kv/src/main/java</source>
               </sources>
             </configuration>
           </execution>
@@ -235,9 +266,9 @@
           <!-- The pages "Use" would also list @hidden classes. -->
           <use>false</use>
           <!-- With the classes of balsa-consensus, so that links to them work wherever these pages are. -->
-          <sourcepath>${project.build.sourceDirectory}${path.separator}${sbe.output}${path.separator}${consensus.sources}</sourcepath>
+          <sourcepath>${library.sources}</sourcepath>
           <additionalOptions>
-            <additionalOption>--source-path '${project.basedir}/src/main/javadoc${path.separator}${project.basedir}/src/main/java${path.separator}${sbe.output}${path.separator}${consensus.sources}'</additionalOption>
+            <additionalOption>--source-path '${project.basedir}/src/main/javadoc${path.separator}${library.sources}'</additionalOption>
           </additionalOptions>
           <sourceFileIncludes>
             <include>io/balsa/backup/ArchiveBackup.java</include>
@@ -437,18 +468,53 @@
   </build>
 
   <profiles>
-    <!-- Most other modules wait for this one, and two JVMs with short tests leave processors idle. -->
+    <!-- The check of the root POM for a misspelt test, but a test of any part counts. -->
     <profile>
-      <id>quick</id>
+      <id>named-tests</id>
       <activation>
         <property>
-          <name>balsa.thorough</name>
-          <value>!true</value>
+          <name>test</name>
         </property>
       </activation>
-      <properties>
-        <test.jvms>3</test.jvms>
-      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>build-helper-maven-plugin</artifactId>
+            <executions>
+              <execution><id>named-tests</id><phase>none</phase></execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-antrun-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>named-tests</id>
+                <phase>test</phase>
+                <goals>
+                  <goal>run</goal>
+                </goals>
+                <configuration>
+                  <target>
+                    <fail message="No tests were executed: test=${test}; check the name, and add -am for a test of a part">
+                      <condition>
+                        <and>
+                          <matches string="${session.request.selectedProjects}" pattern="^\[(\./|:balsa-)?core/?\]$"/>
+                          <resourcecount count="0">
+                            <fileset dir="${project.basedir}" includes="target/surefire-reports/*.xml,*/target/surefire-reports/*.xml">
+                              <date millis="${session.request.startTime.time}" when="after"/>
+                            </fileset>
+                          </resourcecount>
+                        </and>
+                      </condition>
+                    </fail>
+                  </target>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
   </profiles>
 </project>

@@ -9,8 +9,8 @@ JVM_FLAGS="-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:-UsePerfData"
 for argument; do
   case ${argument#--set=} in
     ranges.*=*)
-      build ranges/target/ranges.jar
-      run_java ranges/target/ranges.jar io.balsa.ranges.tools.RangesSetup "$@"
+      build extensions/ranges/target/ranges.jar
+      run_java extensions/ranges/target/ranges.jar io.balsa.ranges.tools.RangesSetup "$@"
       ;;
   esac
 done

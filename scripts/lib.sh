@@ -192,7 +192,7 @@ build() {
 # build_store ARGUMENT...: builds the jar with the key-value store, and sets STORE_JAR. If an argument asks for the gateway for clients of
 # etcd, uses the jar that contains it, and also does so later.
 build_store() {
-  local argument gateway=etcd/target/balsa.jar
+  local argument gateway=extensions/etcd/target/balsa.jar
   STORE_JAR=core/target/balsa.jar
   ! [ -f "$BALSA_HOME/$gateway" ] || STORE_JAR=$gateway
   for argument; do

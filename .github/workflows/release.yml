@@ -55,7 +55,7 @@ jobs:
           MAVEN_GPG_PASSPHRASE: ${{ secrets.MAVEN_GPG_PASSPHRASE }}
         run: >
           mvn -B -ntp -T1 -s .ci/central-settings.xml -Prelease "-Drelease.url=$GITHUB_SERVER_URL/$GITHUB_REPOSITORY"
-          -Dgpg.signer=bc -DskipTests -pl consensus,protobuf,core,codecs,micrometer,rocksdb,ranges,etcd,simulator,testkit,compare,bench/rig,bench -am deploy
+          -Dgpg.signer=bc -DskipTests deploy
       - name: Draft the release with the package
         env:
           GH_TOKEN: ${{ github.token }}

@@ -32,22 +32,30 @@
       </activation>
       <modules>
         <!-- Maven builds two modules at a time, see .mvn/maven.config. Those that take longest are first. -->
-        <module>../../consensus</module>
+        <module>../../core/consensus</module>
         <module>../../bench/rig</module>
         <module>../../bench/fixtures</module>
+        <module>../parts</module>
+        <module>../../core/base</module>
+        <module>../../core/log</module>
+        <module>../../core/transport</module>
+        <module>../../core/statemachine</module>
+        <module>../../core/node</module>
+        <module>../../core/tools</module>
+        <module>../../core/kv</module>
         <module>../../core</module>
         <module>../../compare</module>
         <module>../../bench</module>
-        <module>../../etcd</module>
-        <module>../../simulator</module>
-        <module>../../testkit</module>
-        <module>../../rocksdb</module>
-        <module>../../ranges</module>
+        <module>../../extensions/etcd</module>
+        <module>../../core/simulator</module>
+        <module>../../core/testkit</module>
+        <module>../../extensions/rocksdb</module>
+        <module>../../extensions/ranges</module>
         <module>../../bench/faults</module>
         <module>../../examples</module>
-        <module>../../protobuf</module>
-        <module>../../codecs</module>
-        <module>../../micrometer</module>
+        <module>../../extensions/protobuf</module>
+        <module>../../extensions/codecs</module>
+        <module>../../extensions/micrometer</module>
         <module>../../dist</module>
       </modules>
     </profile>

@@ -47,7 +47,7 @@
       <directoryMode>0755</directoryMode>
     </fileSet>
     <fileSet>
-      <directory>${project.basedir}/../etcd/target</directory>
+      <directory>${project.basedir}/../extensions/etcd/target</directory>
       <outputDirectory>lib</outputDirectory>
       <includes>
         <include>balsa.jar</include>
@@ -56,7 +56,7 @@
       <directoryMode>0755</directoryMode>
     </fileSet>
     <fileSet>
-      <directory>${project.basedir}/../ranges/target</directory>
+      <directory>${project.basedir}/../extensions/ranges/target</directory>
       <outputDirectory>lib</outputDirectory>
       <includes>
         <include>ranges.jar</include>

@@ -29,6 +29,7 @@ import io.balsa.apply.StateHashes;
 import io.balsa.apply.StateSnapshots;
 import io.balsa.apply.call.ThrownExceptions;
 import io.balsa.apply.progress.ApplyProgress;
+import io.balsa.testing.Checkout;
 import io.balsa.testing.Slow;
 import java.io.File;
 import java.io.FileInputStream;
@@ -530,7 +531,7 @@ class ArchitectureTest {
     @Test
     void shouldHaveNoInternalMethodWithoutACaller() throws IOException {
         final JavaClasses withTests = new ClassFileImporter().importPackages("io.balsa");
-        final UncalledMethods uncalled = new UncalledMethods(Path.of(".."), withTests);
+        final UncalledMethods uncalled = new UncalledMethods(Checkout.ROOT, withTests);
 
         assertThat(uncalled.in(BALSA.stream())).as("methods to delete").isEmpty();
         assertThat(uncalled.in(Stream.of(withTests.get(Planted.class))))

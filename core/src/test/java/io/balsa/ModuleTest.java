@@ -55,7 +55,7 @@ class ModuleTest {
         Files.createDirectory(jars());
         final Path consensus = Path.of(pathOf(Raft.class));
         if (Files.isDirectory(consensus)) {
-            createJar(CONSENSUS, "../consensus", consensus);
+            createJar(CONSENSUS, "consensus", consensus);
         } else {
             Files.copy(consensus, jarOf(CONSENSUS));
         }
@@ -120,7 +120,7 @@ class ModuleTest {
                 classes,
                 descriptor.toString(),
                 main.toString(),
-                "../consensus/src/test/java/io/balsa/example/EmbeddedCore.java");
+                "consensus/src/test/java/io/balsa/example/EmbeddedCore.java");
 
         final String said = java("-p", classes + File.pathSeparator + module, "-m", "alone/io.balsa.example.Main");
 
@@ -152,7 +152,7 @@ class ModuleTest {
                 classes,
                 descriptor.toString(),
                 main.toString(),
-                "src/test/java/io/balsa/example/ReplicatedCounter.java");
+                "node/src/test/shared/io/balsa/example/ReplicatedCounter.java");
 
         final String said = java(
                 OPENS,
@@ -178,7 +178,7 @@ class ModuleTest {
 
     /** The released method {@code RaftStatus.progressAt} needs the one package without pages. */
     @ParameterizedTest
-    @CsvSource({"../consensus, io.balsa.consensus", "., io.balsa.consensus io.balsa.core"})
+    @CsvSource({"consensus, io.balsa.consensus", "., io.balsa.consensus io.balsa.core"})
     void shouldExportOnlyThePackagesThatTheJavadocDescribes(final Path project, final String modules)
             throws IOException {
         final Stream<String> described = Pattern.compile("<include>(io/balsa/.+)/[^/]+\\.java</include>")

@@ -71,8 +71,8 @@ class ScriptsTest {
             Files.copy(module.resolve("pom.xml"), copy.resolve("pom.xml"));
         }
         Files.writeString(home.resolve("pom.xml"), "");
-        Files.writeString(home.resolve("consensus/target/test-classpath.txt"), "classes of the tests");
-        Files.writeString(home.resolve("simulator/target/test-classpath.txt"), "classes of the tests");
+        Files.writeString(home.resolve("core/consensus/target/test-classpath.txt"), "classes of the tests");
+        Files.writeString(home.resolve("core/simulator/target/test-classpath.txt"), "classes of the tests");
         Files.write(home.resolve("core/target/balsa.jar"), WHOLE);
         Files.write(home.resolve("bench/target/benchmarks.jar"), WHOLE);
         return home;
@@ -147,16 +147,16 @@ class ScriptsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "counters, simulator/src/test",
-        "simulate, simulator/src/main",
-        "explore, consensus/src/test",
-        "scenario, consensus/src/test"
+        "counters, core/simulator/src/test",
+        "simulate, core/simulator/src/main",
+        "explore, core/consensus/src/test",
+        "scenario, core/consensus/src/test"
     })
     void shouldPrintHelpWithoutCompilingTheTests(final String script, final String sources)
             throws IOException, InterruptedException {
         final Path home = checkout("home");
-        Files.delete(home.resolve("consensus/target/test-classpath.txt"));
-        Files.delete(home.resolve("simulator/target/test-classpath.txt"));
+        Files.delete(home.resolve("core/consensus/target/test-classpath.txt"));
+        Files.delete(home.resolve("core/simulator/target/test-classpath.txt"));
         final Path help = Path.of(sources, "resources", "help", script + ".txt");
         Files.createDirectories(home.resolve(help).getParent());
         final String text = Files.readString(Files.copy(SCRIPTS.resolveSibling(help), home.resolve(help)));
@@ -197,12 +197,13 @@ class ScriptsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "cluster, consensus, true",
-        "log, consensus, true",
-        "bench, consensus, true",
-        "simulate, consensus, true",
+        "cluster, core/consensus, true",
+        "cluster, core/log, true",
+        "log, core/consensus, true",
+        "bench, core/consensus, true",
+        "simulate, core/consensus, true",
         "simulate, core, true",
-        "explore, consensus, true",
+        "explore, core/consensus, true",
         "cluster, bench/rig, false",
         "explore, core, false"
     })
@@ -221,7 +222,7 @@ class ScriptsTest {
     void shouldNotBuildOnTheCopyOfADeletedResource() throws IOException, InterruptedException {
         final Path home = checkout("home");
         final Path copy = Files.createDirectories(home.resolve("core/target/classes/deleted"));
-        final Path other = Files.createDirectories(home.resolve("consensus/target/classes"));
+        final Path other = Files.createDirectories(home.resolve("core/consensus/target/classes"));
         final Path resources = Files.createDirectories(home.resolve("core/src/main/resources"));
         Files.setLastModifiedTime(resources, FileTime.fromMillis(System.currentTimeMillis() + 60_000));
 
@@ -235,8 +236,8 @@ class ScriptsTest {
     void shouldNotReportAFailedBuildWhenItIsInterrupted(final String script) throws IOException, InterruptedException {
         final Path home = checkout("home");
         Files.delete(home.resolve("core/target/balsa.jar"));
-        Files.delete(home.resolve("consensus/target/test-classpath.txt"));
-        Files.delete(home.resolve("simulator/target/test-classpath.txt"));
+        Files.delete(home.resolve("core/consensus/target/test-classpath.txt"));
+        Files.delete(home.resolve("core/simulator/target/test-classpath.txt"));
         program(folder.resolve("maven/bin/mvn"), "[ \"$1\" = -version ] && echo Apache Maven 3.10.0 || exit 130");
 
         final Outcome outcome = run(home, script);

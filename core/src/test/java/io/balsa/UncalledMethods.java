@@ -7,6 +7,7 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaCodeUnitAccess;
 import com.tngtech.archunit.core.domain.JavaMethod;
 import com.tngtech.archunit.core.domain.JavaModifier;
+import io.balsa.testing.Checkout;
 import java.io.IOException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
@@ -48,7 +49,7 @@ final class UncalledMethods {
      * @param callers the classes of this module and of consensus, with the tests
      */
     UncalledMethods(final Path root, final JavaClasses callers) throws IOException {
-        for (final String module : List.of("consensus", "core")) {
+        for (final String module : List.of("core/consensus", "core")) {
             EXPORT.matcher(Files.readString(root.resolve(module + "/src/main/module/module-info.java")))
                     .results()
                     .forEach(export -> exported.add(export.group(1)));
@@ -58,12 +59,10 @@ final class UncalledMethods {
             caller.getFields().forEach(field -> addGetter(field.getRawType(), field.getName()));
             caller.getMethods().forEach(method -> addGetter(method.getRawReturnType(), method.getName()));
         }
-        try (Stream<Path> folders = Files.list(root)) {
-            for (final Path folder : folders.toList()) {
-                if (Files.exists(folder.resolve("pom.xml")) && !folder.endsWith("core")) {
-                    readSources(folder.endsWith("consensus") ? folder.resolve("src/test") : folder);
-                }
-            }
+        final Set<Path> compiled = new HashSet<>(Checkout.sourceFolders("consensus", "core"));
+        compiled.add(root.resolve("core/src"));
+        for (final String folder : List.of("core", "extensions", "bench", "compare", "examples")) {
+            readSources(root.resolve(folder), compiled);
         }
     }
 
@@ -81,11 +80,13 @@ final class UncalledMethods {
         }
     }
 
-    private void readSources(final Path folder) throws IOException {
+    private void readSources(final Path folder, final Set<Path> leftOut) throws IOException {
         Files.walkFileTree(folder, new SimpleFileVisitor<>() {
             @Override
             public FileVisitResult preVisitDirectory(final Path directory, final BasicFileAttributes attributes) {
-                return directory.endsWith("target") ? FileVisitResult.SKIP_SUBTREE : FileVisitResult.CONTINUE;
+                return directory.endsWith("target") || leftOut.contains(directory)
+                        ? FileVisitResult.SKIP_SUBTREE
+                        : FileVisitResult.CONTINUE;
             }
 
             @Override

@@ -100,10 +100,10 @@ class HostsTest {
     /** Needs the adapter of Aeron, which {@code -Ppeers} builds. Without it, only Balsa runs. */
     @Test
     void shouldCompareSystemsOnHosts() throws Exception {
-        final Path aeron = Path.of("../peers/aeron/target/classpath.txt");
+        final Path aeron = Path.of("../bench/peers/aeron/target/classpath.txt");
         final List<String> systems = Files.exists(aeron) ? List.of("balsa", "aeron") : List.of("balsa");
         if (Files.exists(aeron)) {
-            final Path target = Files.createDirectories(home.resolve("peers/aeron/target"));
+            final Path target = Files.createDirectories(home.resolve("bench/peers/aeron/target"));
             Files.createFile(target.resolveSibling("pom.xml"));
             Files.copy(aeron, target.resolve("classpath.txt"));
         }

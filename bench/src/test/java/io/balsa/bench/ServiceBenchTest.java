@@ -82,7 +82,7 @@ class ServiceBenchTest {
                 classes.toString(),
                 WORKLOAD.toString(),
                 "../examples/src/main/java/ledger/Ledger.java"));
-        try (Stream<Path> sources = Files.walk(Path.of("../codecs/src/main/java/io"))) {
+        try (Stream<Path> sources = Files.walk(Path.of("../extensions/codecs/src/main/java/io"))) {
             sources.map(Path::toString)
                     .filter(file -> file.endsWith(".java") && !file.contains("Protobuf"))
                     .forEach(arguments::add);

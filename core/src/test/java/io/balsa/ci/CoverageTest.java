@@ -157,13 +157,13 @@ class CoverageTest {
         assertThat(full.callsOf("-Dbalsa.bugs")).isEmpty();
         assertThat(PATCHES).hasSizeGreaterThan(100);
         assertThat(PATCHES)
-                .filteredOn(patch -> !patch.matches("simulator/src/test/mutations/nodes/[^/]+"))
-                .allMatch(patch -> patch.matches("(consensus|ranges)/src/test/mutations/[^/]+"))
+                .filteredOn(patch -> !patch.matches("core/simulator/src/test/mutations/nodes/[^/]+"))
+                .allMatch(patch -> patch.matches("(core/consensus|extensions/ranges)/src/test/mutations/[^/]+"))
                 .allMatch(patch -> TESTS.keySet().stream().anyMatch(test -> plants(test, Path.of(patch))));
     }
 
     private static boolean plants(final String test, final Path patch) {
-        return test.startsWith(patch.getName(0) + "/")
+        return test.startsWith(patch.subpath(0, 2) + "/")
                 && TESTS.getOrDefault(test, "").contains("PlantedBug.all(")
                 && !longRunsOf(test).isEmpty();
     }

@@ -25,11 +25,11 @@ final class FakeCheckout {
         for argument; do
           case $argument in -Dtest=*) classes=${argument#*=} ;; verify) classes=io/balsa/core/PlainTest ;; esac
         done
-        for file in $(ls $(echo "$classes" | tr , '\\n' | sed -n 's|..*|*/src/test/java/&.java bench/*/src/test/java/&.java|p') /dev/null 2>&- | grep java$); do
+        for file in $(ls $(echo "$classes" | tr , '\\n' | sed -n 's|..*|*/src/test/java/&.java */*/src/test/java/&.java|p') /dev/null 2>&- | grep java$); do
           [ "$file" != "${FORGOTTEN:-}" ] || continue
           class=${file#*/java/} module=${file%%/src/*}
           class=${class%.java}
-          [ "$module" != peers ] || module=peers/aeron
+          [ "$module" != bench/peers ] || module=bench/peers/aeron
           reports=$module/target/surefire-reports
           [ -d "$reports" ] || mkdir -p "$reports"
           printf '<testsuite name="%s" time="7.5" tests="%s" errors="0" skipped="%s" failures="0">\\n  <testcase name="shouldWork" time="%s">\\n    %s\\n' \\
@@ -79,7 +79,7 @@ final class FakeCheckout {
         }
         for (final String script : List.of(
                 "dist/try",
-                "site/try",
+                "dist/site/try",
                 "examples/projects/try",
                 "dist/rehearsal/run",
                 "dist/rehearsal/from-etcd",

@@ -31,23 +31,23 @@ class FullCheckTest {
         checkout.write(LOG_TEST, "getBoolean(\"balsa.long\")");
         checkout.write("bench/pom.xml", "<artifactId>balsa-core</artifactId>\n<artifactId>versus</artifactId>");
         checkout.write("compare/pom.xml", "");
-        checkout.write("consensus/pom.xml", "");
+        checkout.write("core/consensus/pom.xml", "");
         checkout.write("core/pom.xml", "<artifactId>balsa-consensus</artifactId>");
         checkout.write("core/src/test/java/io/balsa/log/Helper.java", "\"../notes/log\"");
         checkout.write("bench/faults/src/test/java/io/balsa/faults/RunTest.java", "");
         for (final String test : List.of(
-                "consensus/consensus/Vote",
+                "core/consensus/consensus/Vote",
                 "core/node/Node",
                 "core/upgrade/OldBuilds",
                 "core/upgrade/OldHosts",
-                "ranges/upgrade/OldStore",
-                "etcd/etcd/PortFuzz",
+                "extensions/ranges/upgrade/OldStore",
+                "extensions/etcd/etcd/PortFuzz",
                 "compare/compare/PlainJmh",
                 "bench/bench/PlantedSetting",
                 "bench/bench/PlantedSlowdowns",
-                "peers/peers/Adapter",
-                "ranges/ranges/Model")) {
-            checkout.write(test.replaceFirst("/", "/src/test/java/io/balsa/") + "Test.java", "");
+                "bench/peers/peers/Adapter",
+                "extensions/ranges/ranges/Model")) {
+            checkout.write(test.replaceFirst("/(\\w+/\\w+)$", "/src/test/java/io/balsa/$1") + "Test.java", "");
         }
         checkout.commit(0);
     }
@@ -74,7 +74,9 @@ class FullCheckTest {
             mkdir -p {core,ranges}/target && touch core/target/balsa{,-core-1}.jar ranges/target/ranges.jar
             """);
 
-        final Outcome outcome = checkout.succeed("git commit -qam first && git tag first && .ci/full api");
+        checkout.write("core/src/main/java/io/balsa/node/RaftNode.java", "");
+
+        final Outcome outcome = checkout.succeed("git add -A && git commit -qm first && git tag first && .ci/full api");
 
         assertThat(outcome.output()).contains("building first", "the API of first is kept");
         assertThat(outcome.callsOf("--old")).singleElement().asString().contains("releases/first/balsa-core-1.jar");
@@ -113,7 +115,7 @@ class FullCheckTest {
         "notes/log, verify long-core",
         "compare/src/test/java/Sample.java, verify long-layouts-1",
         "compare/src/main/java/Fork.java, verify allocation long-layouts-1",
-        "consensus/src/main/java/Raft.java, verify allocation long-core",
+        "core/consensus/src/main/java/Raft.java, verify allocation long-core",
         ".mvn/jvm.config, verify allocation long-core long-layouts-1"
     })
     void shouldRunOnlyTheStagesWhoseInputsHaveChanged(final String file, final String stages) throws Exception {
@@ -211,7 +213,7 @@ class FullCheckTest {
     @ParameterizedTest
     @ValueSource(strings = {"core/target/balsa-core.jar", "bench/rig/target/balsa-rig.jar"})
     void shouldFailWhenAJarLacksTheLicence(final String jar) throws Exception {
-        checkout.write("etcd/target/balsa-etcd.jar", "META-INF/LICENSE");
+        checkout.write("extensions/etcd/target/balsa-etcd.jar", "META-INF/LICENSE");
         checkout.write(jar, "META-INF/MANIFEST.MF");
 
         final Outcome outcome = checkout.run(".ci/full package");
@@ -223,7 +225,7 @@ class FullCheckTest {
     @Test
     void shouldRecordTheSecondsOfPassedStages() throws Exception {
         checkout.write(".ci/seconds", "# head\nlong 1.0 " + LOG_TEST + "\nlong 2.0 core/GoneTest.java");
-        checkout.write("simulator/src/test/mutations/nodes/lost.patch", "");
+        checkout.write("core/simulator/src/test/mutations/nodes/lost.patch", "");
         checkout.program(
                 "scripts/simulate",
                 "echo 'lost    plan calm: found by 1 of 1 seeds, first by seed 1: durability (0.4 s)'");
@@ -232,7 +234,8 @@ class FullCheckTest {
                 checkout.succeed(".ci/full simulation-bugs long-core >/dev/null; .ci/record; cat .ci/seconds");
 
         assertThat(outcome.output())
-                .contains("# head\nbug 0.4 simulator/src/test/mutations/nodes/lost.patch\n", "long 7.5 " + LOG_TEST)
+                .contains(
+                        "# head\nbug 0.4 core/simulator/src/test/mutations/nodes/lost.patch\n", "long 7.5 " + LOG_TEST)
                 .doesNotContain("long 1.0", "GoneTest");
     }
 

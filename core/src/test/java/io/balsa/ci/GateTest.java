@@ -22,11 +22,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Slow
 class GateTest {
     private static final String LOG = "core/src/main/java/io/balsa/log/Log.java";
-    private static final String STORE = "ranges/src/main/java/io/balsa/ranges/Store.java";
+    private static final String STORE = "extensions/ranges/src/main/java/io/balsa/ranges/Store.java";
     private static final String LOG_TEST = "core/src/test/java/io/balsa/log/LogCrashTest.java";
-    private static final String LOG_USER = "etcd/src/test/java/io/balsa/etcd/ImportTest.java";
+    private static final String LOG_USER = "extensions/etcd/src/test/java/io/balsa/etcd/ImportTest.java";
     private static final String HUGE_TEST = "core/src/test/java/io/balsa/log/LogHugeTest.java";
-    private static final String BUGS = "simulator/src/test/mutations/nodes/";
+    private static final String BUGS = "core/simulator/src/test/mutations/nodes/";
     private static final int OTHERS = 8;
 
     private FakeCheckout checkout;
@@ -35,16 +35,22 @@ class GateTest {
     @BeforeEach
     void create(@TempDir final Path folder) throws IOException, InterruptedException {
         checkout = new FakeCheckout(folder);
-        for (final String module :
-                List.of("ranges", "etcd", "simulator", "bench", "peers", "peers/aeron", "peers/ignite")) {
+        for (final String module : List.of(
+                "extensions/ranges",
+                "extensions/etcd",
+                "core/simulator",
+                "bench",
+                "bench/peers",
+                "bench/peers/aeron",
+                "bench/peers/ignite")) {
             checkout.write(module + "/pom.xml", "<artifactId>balsa-core</artifactId>");
         }
         checkout.write(LOG, "");
         checkout.write(STORE, "");
-        checkout.write("ranges/src/test/java/io/balsa/ranges/model/ModelTest.java", "    @Slow");
+        checkout.write("extensions/ranges/src/test/java/io/balsa/ranges/model/ModelTest.java", "    @Slow");
         checkout.write("core/src/test/java/io/balsa/PageTest.java", "@Slow\n\"../notes/page\"");
         checkout.write("core/src/test/java/io/balsa/LayersTest.java", "@Slow");
-        checkout.write("peers/src/test/java/io/balsa/peers/AdapterTest.java", "");
+        checkout.write("bench/peers/src/test/java/io/balsa/peers/AdapterTest.java", "");
         checkout.write(LOG_TEST, "@Thorough");
         checkout.write(HUGE_TEST, "@Thorough");
         checkout.write(LOG_USER, "import io.balsa.log.Log; balsa.thorough");
@@ -52,7 +58,7 @@ class GateTest {
         final StringBuilder seconds = new StringBuilder("long 900 %s\nlong 60 %s\nlong 60 %s\nbug 24 %storn.patch"
                 .formatted(HUGE_TEST, LOG_TEST, LOG_USER, BUGS));
         for (int other = 0; other < OTHERS; other++) {
-            final String test = "etcd/src/test/java/io/balsa/etcd/Other" + other + "Test.java";
+            final String test = "extensions/etcd/src/test/java/io/balsa/etcd/Other" + other + "Test.java";
             checkout.write(test, "Seeds.forEach");
             checkout.write(BUGS + other + ".patch", "+++ io/balsa/kv/Keys.java");
             seconds.append("\nlong 60 %s\nbug 24 %s%d.patch".formatted(test, BUGS, other));
@@ -91,7 +97,7 @@ class GateTest {
     @Thorough
     @Test
     void shouldRotateThroughEquallyCloseChecks() throws Exception {
-        checkout.write("etcd/src/main/java/io/balsa/etcd/Port.java", "");
+        checkout.write("extensions/etcd/src/main/java/io/balsa/etcd/Port.java", "");
         checkout.write("core/src/main/java/io/balsa/kv/Keys.java", "");
         final Set<String> chosen = new HashSet<>();
 
@@ -114,8 +120,8 @@ class GateTest {
 
     @Test
     void shouldPlantTheBugsOfAChangedClassOfTheRangeStore() throws Exception {
-        checkout.write("ranges/src/test/java/io/balsa/ranges/PlantedBugsTest.java", "balsa.thorough");
-        checkout.write("ranges/src/test/mutations/lost-lock.patch", "+++ io/balsa/ranges/Store.java");
+        checkout.write("extensions/ranges/src/test/java/io/balsa/ranges/PlantedBugsTest.java", "balsa.thorough");
+        checkout.write("extensions/ranges/src/test/mutations/lost-lock.patch", "+++ io/balsa/ranges/Store.java");
         checkout.commit(1);
         checkout.write(STORE, "changed");
 
@@ -284,7 +290,7 @@ class GateTest {
 
     @ParameterizedTest
     @CsvSource({
-        "peers/aeron/src/main/java/Node.java, -pl peers/aeron -am",
+        "bench/peers/aeron/src/main/java/Node.java, -pl bench/peers/aeron -am",
         "bench/src/main/java/io/balsa/bench/peers/Trial.java, -pl !dist",
         "bench/rig/src/main/java/io/balsa/rig/machine/Machine.java, -pl !dist"
     })
@@ -317,7 +323,7 @@ class GateTest {
         final Outcome quick = checkout.succeed(".ci/quick");
 
         assertThat(quick.callsOf("mvn -B"))
-                .allMatch(call -> call.contains(" -pl ranges "))
+                .allMatch(call -> call.contains(" -pl extensions/ranges "))
                 .satisfiesExactly(
                         call -> assertThat(call).contains("spotless:apply", "(Store)"),
                         call -> assertThat(call).endsWith("includes=**/Store.java"),

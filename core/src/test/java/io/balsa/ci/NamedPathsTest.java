@@ -31,9 +31,9 @@ class NamedPathsTest {
     @Test
     void shouldFindAMissingPathInEachBranchOfAPattern() {
         assertThat(missingPathsIn("""
-                changed '^(core/(pom\\.xml|gone/)|bench/(rig|moved)/[^/]*)' && site/lost "core/target/$jar"
-                awk '{ if (/^etcd\\/old\\//) print }'
-                """)).containsExactlyInAnyOrder("core/gone", "bench/moved", "site/lost", "etcd/old");
+                changed '^(core/(pom\\.xml|gone/)|bench/(rig|moved)/[^/]*)' && dist/lost "core/target/$jar"
+                awk '{ if (/^docs\\/old\\//) print }'
+                """)).containsExactlyInAnyOrder("core/gone", "bench/moved", "dist/lost", "docs/old");
     }
 
     private static List<String> missingPathsIn(final String script) {

@@ -2,6 +2,7 @@ package io.balsa.example;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.testing.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -60,15 +61,18 @@ class ManualTest {
     void shouldPublishEachLibraryThatAPageNamesWithItsDependencies() throws IOException {
         final Set<String> published = new HashSet<>();
         final Set<String> needed = new HashSet<>();
-        for (final String folder : releasedFolders()) {
-            final Path pom = ROOT.resolve(folder).resolve("pom.xml");
+        for (final Path module : Checkout.modules()) {
+            final Path pom = module.resolve("pom.xml");
+            if (find(ROOT.resolve("pom.xml"), "<artifact>balsa-(\\w+)<")
+                    .contains(module.getFileName().toString())) {
+                continue;
+            }
             published.addAll(find(pom, "</parent>\\s*<artifactId>([\\w-]+)<"));
             needed.addAll(
                     find(
                             pom,
                             "<dependency>\\s*<groupId>io.balsa</groupId>\\s*<artifactId>([\\w-]+)</artifactId>(?!\\s*<scope>test)"));
         }
-        find(ROOT.resolve("pom.xml"), "<artifact>([\\w-]+)<").forEach(published::remove);
         for (final Path page : ReadmeTest.pages()) {
             needed.addAll(find(page, "io\\.balsa(?::|</groupId>\\s*<artifactId>)([\\w-]+)"));
         }
@@ -83,21 +87,14 @@ class ManualTest {
             find(page, "`([A-Z]\\w+Test)\\b").forEach(test -> named.put(test + ".java", page));
         }
         assertThat(named).isNotEmpty();
-        final List<String> others = List.of("bench/faults", "examples", "peers");
-        for (final String folder :
-                Stream.concat(releasedFolders().stream(), others.stream()).toList()) {
-            try (Stream<Path> files = Files.walk(ROOT.resolve(folder).resolve("src"))) {
+        final Stream<Path> modules = Stream.concat(Checkout.modules().stream(), Stream.of(ROOT.resolve("bench/peers")));
+        for (final Path module : modules.toList()) {
+            try (Stream<Path> files = Files.walk(module.resolve("src"))) {
                 files.forEach(file -> named.remove(file.getFileName().toString()));
             }
         }
 
         assertThat(named).isEmpty();
-    }
-
-    private static List<String> releasedFolders() throws IOException {
-        return List.of(find(ROOT.resolve(".github/workflows/release.yml"), "-pl (\\S+) -am deploy")
-                .get(0)
-                .split(",", -1));
     }
 
     /** Returns the first group of each match. */

@@ -106,8 +106,8 @@ class ReadmeTest {
                                             "CONTRIBUTING.md",
                                             "compare/README.md",
                                             "results/README.md",
-                                            "protobuf/README.md",
-                                            "peers/ignite/README.md")
+                                            "extensions/protobuf/README.md",
+                                            "bench/peers/ignite/README.md")
                                     .map(ROOT::resolve),
                             docs.filter(page -> page.toString().endsWith(".md")))
                     .toList();

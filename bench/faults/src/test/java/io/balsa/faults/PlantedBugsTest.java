@@ -29,10 +29,10 @@ class PlantedBugsTest {
     @ParameterizedTest
     @CsvSource({
         // After a blackout, other commands take the indexes of the lost ones. A server may show that before a client.
-        "node, simulator/src/test/mutations/nodes/log-written-and-not-forced, durability|linearizability|state machine safety",
-        "hosts, simulator/src/test/mutations/nodes/duplicate-applied, exactly once|state machine safety",
-        "etcd, simulator/src/test/mutations/nodes/read-not-confirmed-by-the-leader, linearizability",
-        "ranges, ranges/src/test/mutations/prepare-misses-a-change, wrong answer|cycle|lost append|diverging reads"
+        "node, core/simulator/src/test/mutations/nodes/log-written-and-not-forced, durability|linearizability|state machine safety",
+        "hosts, core/simulator/src/test/mutations/nodes/duplicate-applied, exactly once|state machine safety",
+        "etcd, core/simulator/src/test/mutations/nodes/read-not-confirmed-by-the-leader, linearizability",
+        "ranges, extensions/ranges/src/test/mutations/prepare-misses-a-change, wrong answer|cycle|lost append|diverging reads"
     })
     void shouldFindTheBug(final String system, final String bug, final String properties, @TempDir final Path folder)
             throws IOException {

@@ -15,10 +15,11 @@ import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The adapter modules of other systems. Each folder of {@code peers/} with a {@code pom.xml} is a module, named after its system. */
+/** The adapter modules of other systems. Each folder of {@code bench/peers/} with a {@code pom.xml} is a module, named after its system. */
 public final class PeerModules {
     /**
      * Name of the system that consists of Balsa's key-value store and its gateway for etcd clients. Its adapter is in the module of
@@ -47,14 +48,12 @@ public final class PeerModules {
     /** The systems that take only the loads of a store, and no plain commands. */
     public static final List<String> ONLY_STORES = List.of(RANGES, IGNITE, POSTGRES, LARGE_STATE);
 
-    private static final String FOLDER = "peers";
+    private static final String FOLDER = "bench/peers";
 
     /** The file with a module's class path. The build of the module writes this file after it has compiled the classes. */
     private static final String CLASS_PATH = "target/classpath.txt";
 
-    /** Modules that are built together with an adapter. */
-    private static final List<String> NEEDED =
-            List.of("consensus", "core", "etcd", "rocksdb", "ranges", "compare", "bench/rig", "bench");
+    private static final Pattern LISTED_MODULE = Pattern.compile("<module>\\.\\./\\.\\./(.+)</module>");
 
     private static final String ERROR = "[ERROR]";
     private static final int TOLD_LINES = 3;
@@ -131,7 +130,10 @@ public final class PeerModules {
         final String module = FOLDER + "/" + system;
         final List<String> sources =
                 new ArrayList<>(List.of("pom.xml", FOLDER + "/pom.xml", module + "/pom.xml", module + "/src/main"));
-        NEEDED.forEach(needed -> sources.addAll(List.of(needed + "/pom.xml", needed + "/src/main")));
+        LISTED_MODULE
+                .matcher(Files.readString(home.resolve(".mvn/modules/pom.xml")))
+                .results()
+                .forEach(other -> sources.addAll(List.of(other.group(1) + "/pom.xml", other.group(1) + "/src/main")));
         for (final String source : sources) {
             if (Files.exists(home.resolve(source)) && isNewer(home.resolve(source), builtAt)) {
                 return true;

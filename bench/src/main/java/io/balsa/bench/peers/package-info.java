@@ -6,7 +6,7 @@
  *   scenario/                                      makes a plan from the options
  *   {@link io.balsa.bench.peers.PeersRun}          builds the adapters, probes the machine, saves the results
  *     {@link io.balsa.bench.peers.PeersPlan}       the plan of a run
- *     {@link io.balsa.bench.peers.PeerModules}     adapters of other systems in the folder peers/, built when needed
+ *     {@link io.balsa.bench.peers.PeerModules}     adapters of other systems in the folder bench/peers/, built when needed
  *     {@link io.balsa.bench.peers.PeerRounds}      starts, warm-ups and rounds, on {@link io.balsa.bench.turns.TurnEngine}
  *     TrialProcess                                 one start of a system
  *       trial/                                     its process: starts the nodes, sends the loads, measures

@@ -46,7 +46,7 @@ class HarnessTest {
     }
 
     private static boolean isOfLibrary(final String file) {
-        return Stream.of("core", "consensus")
+        return Stream.of("core", "core/consensus")
                 .anyMatch(module -> Files.exists(Path.of("..", module, "target/classes", file)));
     }
 }

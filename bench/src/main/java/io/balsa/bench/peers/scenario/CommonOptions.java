@@ -49,7 +49,7 @@ final class CommonOptions {
             paramLabel = "SYSTEM",
             split = ",",
             description = "Systems to compare with Balsa, such as aeron,jraft. Default: all systems with an adapter in"
-                    + " peers/.")
+                    + " bench/peers/.")
     @Nullable
     List<String> with;
 

@@ -12,7 +12,7 @@ import java.util.Properties;
 import java.util.TreeMap;
 import picocli.CommandLine.Option;
 
-/** Measures a service whose state in RocksDB is larger than its memory. The module {@code peers/rocksdb} has the service and its events. */
+/** Measures a service whose state in RocksDB is larger than its memory. The module {@code bench/peers/rocksdb} has the service and its events. */
 final class LargeStateScenario extends Scenario {
     private static final int RATE = 1_000;
     private static final int ROW_BYTES = 1_000;

@@ -1,0 +1,49 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+
+  <parent>
+    <groupId>io.balsa</groupId>
+    <artifactId>balsa-parts</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../.mvn/parts</relativePath>
+  </parent>
+
+  <artifactId>balsa-transport</artifactId>
+  <name>Balsa Transport</name>
+  <description>The connections between members, the client port, and the clients.</description>
+
+  <dependencies>
+    <dependency>
+      <groupId>io.balsa</groupId>
+      <artifactId>balsa-base</artifactId>
+    </dependency>
+  </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>build-helper-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>test-helpers</id>
+            <goals>
+              <goal>add-test-source</goal>
+            </goals>
+            <configuration>
+              <sources>
+                <source>${project.home}/core/consensus/src/test/shared</source>
+                <source>${project.home}/core/base/src/test/shared</source>
+                <source>${project.home}/core/transport/src/test/shared</source>
+                <source>${fixtures}/disk</source>
+                <source>${fixtures}/client</source>
+              </sources>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
+</project>
