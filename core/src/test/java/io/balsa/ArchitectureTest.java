@@ -6,7 +6,6 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyO
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackages;
-import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static java.util.Map.entry;
@@ -51,8 +50,6 @@ import java.nio.channels.Pipe;
 import java.nio.channels.SelectableChannel;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -65,110 +62,11 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Checks which packages may depend on each other, and which may access files, sockets and threads. */
+/** What the modules cannot enforce: the layers inside them, and which packages may access files, sockets and threads. */
 @Slow
 class ArchitectureTest {
-
-    private static final Map<String, List<String>> ALLOWED = Map.ofEntries(
-            entry("access", List.of("tls")),
-            entry(
-                    "apply",
-                    List.of(
-                            "access",
-                            "client",
-                            "codec",
-                            "disk",
-                            "gateway",
-                            "log",
-                            "monitoring",
-                            "pool",
-                            "snapshot",
-                            "statemachine")),
-            entry("archive", List.of("codec", "disk", "log", "snapshot")),
-            entry(
-                    "backup",
-                    List.of(
-                            "apply",
-                            "archive",
-                            "client",
-                            "codec",
-                            "consensus",
-                            "disk",
-                            "log",
-                            "node",
-                            "snapshot",
-                            "statemachine",
-                            "typed")),
-            entry("client", List.of("access", "codec", "link", "monitoring", "tls")),
-            entry("codec", List.of("consensus")),
-            entry("consensus", List.of()),
-            entry("disk", List.of()),
-            entry("gateway", List.of("access", "client", "codec", "link", "monitoring", "tls")),
-            entry("link", List.of("codec")),
-            entry("log", List.of("codec", "disk", "monitoring", "pool")),
-            entry("monitoring", List.of()),
-            // Only bytes: every rule about the messages is in consensus, where the explorer checks it.
-            entry("network", List.of("codec", "link", "monitoring", "tls")),
-            entry("pool", List.of()),
-            entry("snapshot", List.of("codec", "consensus", "disk")),
-            entry("statemachine", List.of("access", "monitoring", "pool", "snapshot")),
-            entry("tls", List.of("disk", "monitoring")),
-            entry("typed", List.of("client", "monitoring", "snapshot", "statemachine")),
-            entry(
-                    "node",
-                    List.of(
-                            "access",
-                            "apply",
-                            "archive",
-                            "client",
-                            "codec",
-                            "consensus",
-                            "disk",
-                            "gateway",
-                            "log",
-                            "monitoring",
-                            "network",
-                            "pool",
-                            "snapshot",
-                            "statemachine",
-                            "tls")),
-            entry(
-                    "kv",
-                    List.of(
-                            "access",
-                            "archive",
-                            "backup",
-                            "client",
-                            "codec",
-                            "consensus",
-                            "disk",
-                            "log",
-                            "monitoring",
-                            "network",
-                            "node",
-                            "snapshot",
-                            "statemachine",
-                            "tls",
-                            "tools")),
-            // These commands serve every state machine, so they do not know the store.
-            entry(
-                    "tools",
-                    List.of(
-                            "archive",
-                            "backup",
-                            "client",
-                            "codec",
-                            "consensus",
-                            "disk",
-                            "log",
-                            "monitoring",
-                            "node",
-                            "snapshot",
-                            "statemachine",
-                            "tls")));
 
     private static final DescribedPredicate<JavaClass> SOCKETS = belongTo(
             "sockets",
@@ -245,36 +143,9 @@ class ArchitectureTest {
             entry("node.replica.peers.PeerRouter", 5),
             entry("node.snapshot.SnapshotThread", 5));
 
-    @ParameterizedTest
-    @MethodSource("packages")
-    void shouldDependOnlyOnAllowedPackages(final String name) {
-        final List<String> known = new ArrayList<>(List.of(tree(name)));
-        ALLOWED.getOrDefault(name, List.of()).forEach(allowed -> known.add(tree(allowed)));
-
-        check(noClasses()
-                .that()
-                .resideInAPackage(tree(name))
-                .should()
-                .dependOnClassesThat(
-                        resideInAPackage("io.balsa..").and(not(resideInAnyPackage(known.toArray(String[]::new))))));
-    }
-
-    static Stream<String> packages() {
-        return ALLOWED.keySet().stream().sorted();
-    }
-
     @Test
     void shouldAlsoCheckTheConsensusModule() {
         assertThat(BALSA.contain("io.balsa.consensus.Raft")).isTrue();
-    }
-
-    @Test
-    void shouldHaveARuleForEachPackage() {
-        check(classes()
-                .that()
-                .doNotHaveSimpleName("package-info")
-                .should()
-                .resideInAnyPackage(packages().map(ArchitectureTest::tree).toArray(String[]::new)));
     }
 
     @Test
@@ -390,6 +261,25 @@ class ArchitectureTest {
 
     @ParameterizedTest
     @CsvSource({
+        // Every rule about messages and entries is in consensus, where the explorer checks it.
+        "network.., consensus..",
+        "gateway.., consensus..",
+        "client.., consensus..",
+        "log.., consensus..",
+        "apply.., consensus..",
+        "network.., client..",
+        "client.., network..",
+        "client.., gateway..",
+        "log.., snapshot..",
+        "statemachine.., apply..",
+        "statemachine.., client..",
+        "typed.., apply..",
+        "node.., backup..",
+        "node.., typed..",
+        // The store is a service like any other.
+        "kv.., apply..",
+        "kv.., gateway..",
+        "tools.., apply..",
         "apply.*, apply",
         "log, log.*",
         "kv.store.., kv",

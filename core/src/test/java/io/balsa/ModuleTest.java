@@ -166,6 +166,38 @@ class ModuleTest {
         assertThat(said).contains("sum=5", "LEADER");
     }
 
+    /** The class path of the node's own tests names what a user of {@code balsa-node} gets, and the libraries of those tests. */
+    @Test
+    void shouldGiveAUserOfTheNodeNoStoreCommandLineOrFixture(@TempDir final Path program) throws Exception {
+        final Pattern ofTests = Pattern.compile("test-classes$|/(bench/|balsa-)(rig|fixtures)/");
+        final String libraries = Stream.of(Files.readString(Path.of("node/target/test-classpath.txt"))
+                        .split(File.pathSeparator, -1))
+                .filter(entry -> !ofTests.matcher(entry).find())
+                .collect(Collectors.joining(File.pathSeparator));
+        final Path main = Files.writeString(program.resolve("Main.java"), """
+                void main(String[] ports) {
+                    var self = new io.balsa.node.Member(1, "127.0.0.1", Integer.parseInt(ports[0]), Integer.parseInt(ports[1]));
+                    IO.println("sum=" + io.balsa.example.ReplicatedCounter.add(self, Path.of("alone"), 5));
+                    IO.println(Stream.of("io/balsa/kv/KvClient", "io/balsa/tools/CommandLines", "io/balsa/disk/SimDisk",
+                                    "io/balsa/node/SteppedNode", "picocli/CommandLine", "io/balsa/node/RaftHost")
+                            .filter(name -> ClassLoader.getSystemResource(name + ".class") != null)
+                            .toList());
+                }
+                """);
+        final String counter = "node/src/test/shared/io/balsa/example/ReplicatedCounter.java";
+        tool("javac", "-cp", libraries, "-d", program.toString(), main.toString(), counter);
+
+        final String said = java(
+                "--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED",
+                "-cp",
+                program + File.pathSeparator + libraries,
+                "Main",
+                Integer.toString(Ports.free()),
+                Integer.toString(Ports.free()));
+
+        assertThat(said).contains("sum=5", "[io/balsa/node/RaftHost]");
+    }
+
     @Test
     void shouldRunTheCommandLineWhenPicocliIsAdded() throws Exception {
         final String modules = jars() + File.pathSeparator + pathOf(DirectBuffer.class, CommandLine.class);
