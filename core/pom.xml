@@ -127,6 +127,8 @@
             </goals>
             <configuration>
               <target>
+                <!-- The compiler would delete the classes on this list, although they may have moved to a part since. -->
+                <delete file="${project.build.directory}/maven-status/maven-compiler-plugin/compile/default-compile/createdFiles.lst" quiet="true"/>
                 <sync todir="${project.build.outputDirectory}/io" granularity="0">
                   <fileset dir="${project.basedir}/base/target/classes/io"/>
                   <fileset dir="${project.basedir}/log/target/classes/io"/>
