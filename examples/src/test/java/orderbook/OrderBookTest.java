@@ -117,7 +117,7 @@ class OrderBookTest {
         try (RaftNode node = launch(1, 1);
                 BalsaClient client = BalsaClient.of(node)) {
             for (int i = 1; i < Side.CAPACITY; i++) {
-                client.commandAsync(order(SELL, 100, 1, HOUR_MS));
+                var _ = client.commandAsync(order(SELL, 100, 1, HOUR_MS));
             }
             client.command(order(SELL, 100, 1, HOUR_MS));
             final byte[] newer = order(BUY, 100, 1, 1);

@@ -175,7 +175,8 @@ final class AdapterTest {
 
     private PeerTrial run(final String system, final List<PeerLoad> loads) throws Exception {
         final int clients = system.endsWith(Feed.VARIANT) ? 1 : 2;
-        final PeersPlan plan = new PeersPlan(List.of(system), true, 3, clients, 1, loads, 1, 1, 1, 0, Hosts.NONE, Map.of());
+        final PeersPlan plan =
+                new PeersPlan(List.of(system), true, 3, clients, 1, loads, 1, 1, 1, 0, Hosts.NONE, Map.of());
         final PeersDirectory directory = PeersDirectory.create(folder, Instant.now(), system);
         final Progress progress = new Progress(System.out, false, System::nanoTime, 0).silent();
         final List<ProcessHandle> started = new ArrayList<>();
