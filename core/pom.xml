@@ -118,7 +118,8 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-antrun-plugin</artifactId>
         <executions>
-          <!-- Unchanged classes keep their times, so that no other module is compiled again. -->
+          <!-- The copies keep their times, so that no other module is compiled again. All are overwritten, because Ant's comparison of
+               times warns of each class that is less than a second old. -->
           <execution>
             <id>parts</id>
             <phase>process-resources</phase>
@@ -129,7 +130,7 @@
               <target>
                 <!-- The compiler would delete the classes on this list, although they may have moved to a part since. -->
                 <delete file="${project.build.directory}/maven-status/maven-compiler-plugin/compile/default-compile/createdFiles.lst" quiet="true"/>
-                <sync todir="${project.build.outputDirectory}/io" granularity="0">
+                <sync todir="${project.build.outputDirectory}/io" overwrite="true">
                   <fileset dir="${project.basedir}/base/target/classes/io"/>
                   <fileset dir="${project.basedir}/log/target/classes/io"/>
                   <fileset dir="${project.basedir}/transport/target/classes/io"/>
