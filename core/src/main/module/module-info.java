@@ -11,6 +11,7 @@ module io.balsa.core {
     requires transitive org.agrona;
     requires java.management;
     requires jdk.management;
+    requires jdk.unsupported;
     requires static org.jspecify;
     requires static java.logging;
     requires static jdk.jfr;

@@ -91,6 +91,23 @@ final class ChannelFile implements DiskFile {
         }
     }
 
+    /** Java has no {@code pwritev}, so several buffers need the position of the channel. */
+    @Override
+    public void write(final long position, final ByteBuffer[] sources, final int count) throws IOException {
+        if (count == 1) {
+            write(position, sources[0]);
+            return;
+        }
+        try {
+            channel.position(position);
+            while (sources[count - 1].hasRemaining()) {
+                channel.write(sources, 0, count);
+            }
+        } catch (final IOException e) {
+            throw failedOrFull(e, "write", path);
+        }
+    }
+
     @Override
     public void writeZeroes(final long position, final long length) throws IOException {
         final long end = position + length;

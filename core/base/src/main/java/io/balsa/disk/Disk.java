@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The operations that Balsa needs from a file system.
@@ -16,6 +17,13 @@ import java.util.function.Predicate;
  * enough space.
  */
 public interface Disk {
+    /**
+     * See {@link #tryOpenDirect}.
+     *
+     * @hidden only the node uses it
+     */
+    int DIRECT_ALIGNMENT = 4096;
+
     /** Creates a directory inside an existing one. Does nothing if the directory already exists. */
     void createDirectory(Path directory) throws IOException;
 
@@ -61,6 +69,17 @@ public interface Disk {
 
     /** Opens a file for reading and writing. Fails if the file does not exist. */
     DiskFile open(Path file) throws IOException;
+
+    /**
+     * Opens an existing file for writes that bypass the page cache. Their offsets, lengths and memory addresses must be multiples of
+     * {@link #DIRECT_ALIGNMENT}. Such a write waits for the device. A sync of the result covers only its own writes.
+     *
+     * @return null if the file cannot be opened in this way
+     * @hidden only the node uses it
+     */
+    default @Nullable DiskFile tryOpenDirect(final Path file) {
+        return null;
+    }
 
     /** Opens a file only for reading, so the process needs no permission to write. Fails if the file does not exist. */
     DiskFile openToRead(Path file) throws IOException;

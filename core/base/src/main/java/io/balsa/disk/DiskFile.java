@@ -34,6 +34,20 @@ public interface DiskFile extends AutoCloseable {
     void write(long position, ByteBuffer source) throws IOException;
 
     /**
+     * Writes the remaining bytes of the first {@code count} buffers, one after the other. Only one thread at a time may call this method.
+     *
+     * @hidden only the node uses it
+     */
+    default void write(final long position, final ByteBuffer[] sources, final int count) throws IOException {
+        long to = position;
+        for (int i = 0; i < count; i++) {
+            final int length = sources[i].remaining();
+            write(to, sources[i]);
+            to += length;
+        }
+    }
+
+    /**
      * Writes zeroes and allocates disk space for them. On most file systems, later writes to these bytes then cannot fail because of a full
      * disk. Those writes also do not change the metadata of the file.
      *

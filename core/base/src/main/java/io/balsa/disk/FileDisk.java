@@ -24,6 +24,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.agrona.concurrent.SystemNanoClock;
+import org.jspecify.annotations.Nullable;
 
 /** The file system of the machine. New files and directories are {@link OwnerOnly}. Threading: safe for all threads. */
 public final class FileDisk implements Disk {
@@ -120,6 +121,12 @@ public final class FileDisk implements Disk {
     @Override
     public DiskFile open(final Path file) throws IOException {
         return new ChannelFile(file, FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE));
+    }
+
+    /** @hidden only the node uses it */
+    @Override
+    public @Nullable DiskFile tryOpenDirect(final Path file) {
+        return DirectFile.tryOpen(file);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.balsa.disk;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicBoolean;
 
@@ -62,6 +63,11 @@ public final class TwoDescriptorFile extends FilterFile {
     @Override
     public DiskWord word(final long position) throws IOException {
         return file.word(position);
+    }
+
+    @Override
+    public void write(final long position, final ByteBuffer[] sources, final int count) throws IOException {
+        file.write(position, sources, count);
     }
 
     private void forceSecond() throws IOException {

@@ -38,6 +38,22 @@ public final class WatchedDisk {
         });
     }
 
+    /** Wraps any disk, and watches only the syncs of writes that bypass the page cache. */
+    public static Disk ofDirectSyncs(final Disk real, final Watcher watcher) {
+        final Watcher ofSyncs = (operation, file) -> {
+            if (operation.equals("force")) {
+                watcher.before(operation, file);
+            }
+        };
+        return (Disk) Proxy.newProxyInstance(
+                Disk.class.getClassLoader(), new Class<?>[] {Disk.class}, (_, method, arguments) -> {
+                    final Object result = invoke(method, real, arguments);
+                    return result instanceof DiskFile file && method.getName().equals("tryOpenDirect")
+                            ? watched(file, ofSyncs)
+                            : result;
+                });
+    }
+
     /** Creates a disk that always reports the same free space. */
     public static Disk withFreeBytes(final long bytes) {
         final FileDisk real = new FileDisk();

@@ -18,6 +18,9 @@ public interface ReplicaLog extends LogStore {
     /** Sets what the duty cycle runs when a read that was put off should be tried again. */
     void onReadable(Runnable action);
 
+    /** Keeps the next few megabytes of entries in the page cache, because a member will need them later. */
+    void expectLateReader();
+
     /** Like {@link #compactPrefix(long)}, with the term of the entry before that index. The log then need not read this old entry. */
     default long compactPrefix(final long firstIndexToKeep, final long termBefore) {
         return compactPrefix(firstIndexToKeep);

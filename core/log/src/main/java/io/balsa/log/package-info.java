@@ -82,14 +82,16 @@
  *
  * <h2>How bytes reach the disk</h2>
  *
- * <p>The log writes with {@code pwrite} into the page cache, and syncs with {@code fdatasync}. Entries never extend a file; they only
- * overwrite bytes that were written before. The benchmark {@code WriteWayBenchmark} compares this with two other ways:
+ * <p>Entries never extend a file; they only overwrite bytes that were written before. The benchmark {@code WriteWayBenchmark} compares the
+ * ways to write:
  *
  * <ul>
+ *   <li>On ext4 and XFS, a batch goes directly to the device, in one call that also syncs it. That takes the least processor time. Readers
+ *       find the newest entries in the {@code AppendBuffer}.
+ *   <li>While a member is away, or a reader needs older entries, batches go through the page cache, and {@code fdatasync} follows. So do
+ *       all batches on other file systems.
  *   <li>A memory-mapped file with {@code msync} would be much slower. It also reports a full or broken disk only later, as an
  *       {@code InternalError}.
- *   <li>Direct writes would save processor time, but raise the rate of a cluster by less than a tenth. They also bypass the page cache,
- *       from which the node sends older entries to followers.
  * </ul>
  *
  * <h2>What recovery can and cannot detect</h2>

@@ -3,7 +3,7 @@ package io.balsa.log.segment;
 import io.balsa.codec.EntryFrame;
 import io.balsa.log.format.SegmentLayout;
 import java.io.IOException;
-import java.nio.ByteBuffer;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.agrona.BitUtil;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
@@ -21,7 +21,9 @@ import org.jspecify.annotations.Nullable;
  * writes all waiting frames. When the current half is full, the halves change places. If the older half is not written by then, the
  * appender writes it itself.
  *
- * <p>Threading: any thread calls {@link #write}. Only the appender calls the other methods, unless they say
+ * <p>That thread bypasses the page cache if {@link #suitsDirectWrite} allows it. The memory then is the only quick way to the newest frames.
+ *
+ * <p>Threading: any thread calls {@link #write} and {@link #writeForSync}. Only the appender calls the other methods, unless they say
  * otherwise. The following rules make the concurrent calls safe:
  *
  * <ul>
@@ -36,8 +38,8 @@ import org.jspecify.annotations.Nullable;
  * <p>The active segment is <em>pinned</em>: its file stays open and is not reused. The previous segment stays pinned until all its entries
  * are durable. After that, its file can be reused, even if the disk has no room for a new segment.
  *
- * <p>The first write to a segment holds the monitor while it waits for the disk. A {@link QueuedLog} avoids that with {@link #tryWrite}. The
- * monitor is not held while the active segment's entries are synced.
+ * <p>Two kinds of writes hold the monitor while they wait for the disk: the first write to a segment, and a direct write. A
+ * {@link QueuedLog} avoids both with {@link #tryWrite}.
  */
 final class AppendBuffer {
     /**
@@ -46,7 +48,16 @@ final class AppendBuffer {
      */
     private static final int SHORT_WRITE_BYTES = 64 << 10;
 
-    private final PageWriter writer;
+    /** The last part of a segment is not written directly, so that the appender can move to the next segment without a wait. */
+    private static final int LAST_PART = 32;
+
+    /** After {@link #expectLateReader}, the page cache gets the frames until the halves have changed places so many times. */
+    private static final int CACHED_HALVES = 2;
+
+    private final PageWriter writer = new PageWriter();
+
+    /** Set during a direct write and during {@link #tryWrite}, so that they exclude each other. */
+    private final AtomicBoolean isTaken = new AtomicBoolean();
 
     private LogSegment previous;
     private LogSegment segment;
@@ -56,6 +67,7 @@ final class AppendBuffer {
     /** The half in which the next write begins. */
     private volatile BufferHalf writing;
 
+    private volatile int cachedHalves;
     private volatile boolean hasFileReader;
 
     /**
@@ -63,13 +75,12 @@ final class AppendBuffer {
      * pin.
      */
     AppendBuffer(final int capacity, final LogSegment segment) {
-        writer = new PageWriter(capacity / 4);
         previous = segment;
         this.segment = segment;
         final int halfBytes = BitUtil.align(capacity / 2, EntryFrame.ALIGNMENT);
-        final UnsafeBuffer memory = new UnsafeBuffer(ByteBuffer.allocateDirect(2 * halfBytes));
-        current = new BufferHalf(memory, 0, segment);
-        older = new BufferHalf(memory, halfBytes, segment);
+        final UnsafeBuffer memory = BufferHalf.allocatePages(2 * BufferHalf.memoryBytes(halfBytes));
+        current = new BufferHalf(memory, 0, halfBytes, segment);
+        older = new BufferHalf(memory, memory.capacity() / 2, halfBytes, segment);
         writing = current;
     }
 
@@ -96,6 +107,7 @@ final class AppendBuffer {
         next.reserve(leastBytes);
         older = current;
         current = next;
+        cachedHalves = Math.max(0, cachedHalves - 1);
     }
 
     /** Returns whether frames of this total length fit into the memory without a write. */
@@ -112,23 +124,53 @@ final class AppendBuffer {
     /**
      * Writes all waiting frames to the page cache. If the segment has no header yet, writes the header first, even if no frame waits. Only
      * the last file may lack a header, so call this method before another file is created.
-     *
-     * @return the segment that was written. The entries of all earlier segments are durable
      */
-    synchronized LogSegment write() throws IOException {
-        final LogSegment active = segment;
+    synchronized void write() throws IOException {
         writeHeader();
-        writeFrames();
-        return active;
+        writeFrames(false);
     }
 
     /** Like {@link #write}, but returns false instead of waiting for the disk. After a success, no write waits until the next append. */
     boolean tryWrite() throws IOException {
-        if (!segment.hasHeader()) {
+        if (!segment.hasHeader() || !isTaken.compareAndSet(false, true)) {
             return false;
         }
-        write();
-        return true;
+        try {
+            write();
+            return true;
+        } finally {
+            isTaken.set(false);
+        }
+    }
+
+    /**
+     * Like {@link #write}, but may bypass the page cache.
+     *
+     * @return the segment to sync. The entries of all earlier segments are durable
+     */
+    synchronized LogSegment writeForSync() throws IOException {
+        final LogSegment active = segment;
+        writeHeader();
+        // Ask the writer first: it allocates for each segment, which should happen at the start of that segment.
+        final boolean isDirect =
+                writer.canWriteDirectly(active) && suitsDirectWrite() && isTaken.compareAndSet(false, true);
+        try {
+            writeFrames(isDirect);
+            return active;
+        } finally {
+            if (isDirect) {
+                isTaken.set(false);
+            }
+        }
+    }
+
+    /** A direct write syncs only its own frames, and a reader of the file would have to fetch them from the device. */
+    private boolean suitsDirectWrite() {
+        return end() > segment.written()
+                && segment.isSynced()
+                && room() >= segment.capacity() / LAST_PART
+                && cachedHalves == 0
+                && !hasFileReader;
     }
 
     private void writeHeader() throws IOException {
@@ -139,16 +181,16 @@ final class AppendBuffer {
         }
     }
 
-    private void writeFrames() throws IOException {
+    private void writeFrames(final boolean isDirect) throws IOException {
         // Read the current half first: the end of the other one is then final.
         final BufferHalf last = current;
         writer.begin(segment);
         final boolean hasOlder = writing != last;
         if (hasOlder) {
-            writer.add(segment, writing);
+            writer.add(writing);
         }
-        writer.add(segment, last);
-        writer.finish(segment);
+        writer.add(last);
+        writer.finish(segment, isDirect);
         if (hasOlder) {
             writing = last;
         }
@@ -229,6 +271,13 @@ final class AppendBuffer {
             return half;
         }
         return older.holds(other, offset) ? older : null;
+    }
+
+    /** Notes that a reader lags or is away. It will need the next frames after they have left this memory. */
+    void expectLateReader() {
+        if (cachedHalves != CACHED_HALVES) {
+            cachedHalves = CACHED_HALVES;
+        }
     }
 
     /** Notes that another thread reads each applied entry from its file. Call it before the first sync. */

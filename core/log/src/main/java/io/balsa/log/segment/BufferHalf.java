@@ -1,5 +1,8 @@
 package io.balsa.log.segment;
 
+import static io.balsa.log.format.SegmentLayout.PAGE_LENGTH;
+
+import io.balsa.log.format.SegmentLayout;
 import java.nio.ByteBuffer;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -8,11 +11,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * One half of the {@link AppendBuffer}: the frames of one segment between two offsets.
  *
+ * <p>The pages of the memory match those of the segment, so that direct writes need no copy. For that, a half has one page more than its
+ * capacity.
+ *
  * <p>Threading: only the appender changes it. {@link AppendBuffer} says when other threads may read it.
  */
 final class BufferHalf {
     private final AtomicInteger end = new AtomicInteger();
     private UnsafeBuffer memory;
+    private ByteBuffer writerView;
     private LogSegment segment;
     private int from;
 
@@ -24,12 +31,24 @@ final class BufferHalf {
      * Creates an empty half at the end of a segment. Both halves share one memory, because readers such as checksums allocate when their
      * buffer changes.
      */
-    BufferHalf(final UnsafeBuffer memory, final int start, final LogSegment segment) {
+    BufferHalf(final UnsafeBuffer memory, final int start, final int frameBytes, final LogSegment segment) {
         this.memory = memory;
         this.start = start;
         this.segment = segment;
-        capacity = memory.capacity() / 2;
+        writerView = memory.byteBuffer().duplicate();
+        capacity = frameBytes;
         beginAt(segment, segment.written());
+    }
+
+    /** Returns the length of the memory of a half with this capacity. */
+    static int memoryBytes(final int frameBytes) {
+        return SegmentLayout.pageEnd(frameBytes) + PAGE_LENGTH;
+    }
+
+    /** Allocates memory that begins at a page boundary. The length must be a multiple of a page. */
+    static UnsafeBuffer allocatePages(final int length) {
+        return new UnsafeBuffer(
+                ByteBuffer.allocateDirect(length + PAGE_LENGTH - 1).alignedSlice(PAGE_LENGTH));
     }
 
     /** Discards all frames. */
@@ -47,7 +66,8 @@ final class BufferHalf {
     /** Gives an empty half its own memory if it is too short. The old memory is not freed, because a reader may still use a range of it. */
     void reserve(final int length) {
         if (length > capacity) {
-            memory = new UnsafeBuffer(ByteBuffer.allocateDirect(length));
+            memory = allocatePages(memoryBytes(length));
+            writerView = memory.byteBuffer().duplicate();
             start = 0;
             capacity = length;
         }
@@ -74,9 +94,14 @@ final class BufferHalf {
         return memory.byteBuffer();
     }
 
+    /** Returns the bytes between two offsets of the segment. Only for the holder of the monitor of the {@link AppendBuffer}. */
+    ByteBuffer rangeToWrite(final int offset, final int until) {
+        return writerView.limit(until - base()).position(offset - base());
+    }
+
     /** Returns what to subtract from an offset in the segment to get the offset in the memory. */
     int base() {
-        return from - start;
+        return from - from % PAGE_LENGTH - start;
     }
 
     /** Returns the segment offset after the last frame. */

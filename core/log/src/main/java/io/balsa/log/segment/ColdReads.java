@@ -93,6 +93,7 @@ public final class ColdReads {
             bufferedIndex = segment.firstIndex() + places.entryAt(slot);
             return BUFFERED;
         }
+        tail.expectLateReader();
         final int next = places.slotAfter(entry);
         final int end = next == OffsetIndex.NONE ? segment.written() : places.offsetAt(next);
         final BlockLoad load = loadOf(segment, from / BLOCK_BYTES, (end - 1) / BLOCK_BYTES);

@@ -97,8 +97,7 @@ final class LogSegment {
 
     /** Sets the offset after the last entry that recovery found. */
     void recovered(final int endOffset) {
-        written = endOffset;
-        forced = endOffset;
+        onSynced(endOffset);
     }
 
     /** Returns whether the file has a header. A spare (a file that was created in advance) has none. Any thread. */
@@ -124,6 +123,17 @@ final class LogSegment {
     /** Records that the entries before this offset are in the file. */
     void onWritten(final int offset) {
         written = offset;
+    }
+
+    /** Records that the entries before this offset are in the file, and durable. */
+    void onSynced(final int offset) {
+        written = offset;
+        forced = offset;
+    }
+
+    /** Returns whether all written entries are durable. */
+    boolean isSynced() {
+        return forced == written;
     }
 
     /** Records written bytes; see {@link SectorTable#note}. */
@@ -201,8 +211,7 @@ final class LogSegment {
         index.truncate(offset);
         sectors = null;
         lastIndex = OPEN;
-        written = offset;
-        forced = offset;
+        onSynced(offset);
     }
 
     /** Marks the segment as complete: it accepts no more entries. */

@@ -308,6 +308,11 @@ public final class QueuedLog implements ReplicaLog {
         waiter.wakeWith(action);
     }
 
+    @Override
+    public void expectLateReader() {
+        log.tail().expectLateReader();
+    }
+
     private static void requireBetween(final long index, final long least, final long most) {
         if (index < least || index > most) {
             throw new IllegalArgumentException(

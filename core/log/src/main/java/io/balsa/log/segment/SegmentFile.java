@@ -61,6 +61,12 @@ final class SegmentFile {
         }
     }
 
+    /** See {@link Disk#tryOpenDirect}. The caller closes the result. */
+    @Nullable
+    DiskFile tryOpenDirect() {
+        return disk.tryOpenDirect(path);
+    }
+
     void close() {
         buffer.wrap(NOTHING);
         bytes = NOTHING;

@@ -290,14 +290,14 @@ public final class SegmentedLog implements DurableLog {
      * Ends the active segment, and continues in a new file. No file up to now is reused. So a compaction up to here leaves no byte of the
      * earlier entries in any file. Appender only; does not wait for the disk.
      *
-     * @return false if the new file is not ready
+     * @return false if the new file is not ready, or a write is running
      */
     public boolean tryLeaveFiles() {
         if (!tryLockSpare(0)) {
             return false;
         }
         try {
-            if (!allocator.isSpareZeroed()) {
+            if (!allocator.isSpareZeroed() || !tail.tryWrite()) {
                 return false;
             }
             roll(lastIndex + 1, 0);
@@ -633,7 +633,7 @@ public final class SegmentedLog implements DurableLog {
         // Read the last index before the write, because the sync may not cover entries that are appended later.
         final long covered = (long) LAST_INDEX.getAcquire(this);
         // Sync the segment that was written. A compaction may have removed it from the segment list.
-        tail.write().force();
+        tail.writeForSync().force();
         manifest.synced(covered);
     }
 

@@ -129,6 +129,11 @@ final class GroupLog implements ReplicaLog {
         waiter.wakeWith(action);
     }
 
+    @Override
+    public void expectLateReader() {
+        parts.log().expectLateReader();
+    }
+
     private int read(final long fromIndex, final int maxEntries, final int maxBytes) {
         beginRead(fromIndex);
         return parts.ranges().read(group, fromIndex, Math.min(maxEntries, lastIndex() - fromIndex + 1), maxBytes);

@@ -288,8 +288,8 @@ class LogCompactionTest {
             assertThat(usage.mappedSegments()).isEqualTo(4);
             assertThat(usage.mappedBytes()).isEqualTo(4L * LogConfig.MIN_SEGMENT_BYTES);
             assertThat(usage.offHeapBytes())
-                    .as("with two pages for writing")
-                    .isEqualTo(LogConfig.MIN_BUFFER_BYTES + 2 * 4096 + StaleSectors.MEMORY_BYTES + 10 * Long.BYTES);
+                    .as("with ten pages for writing")
+                    .isEqualTo(LogConfig.MIN_BUFFER_BYTES + 10 * 4096 + StaleSectors.MEMORY_BYTES + 10 * Long.BYTES);
             assertThat(read(log)).hasSize(100);
         }
     }

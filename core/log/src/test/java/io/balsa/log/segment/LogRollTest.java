@@ -438,6 +438,8 @@ class LogRollTest {
             log.force();
             append(log, 1, 1, 1000);
             appending.add(log);
+            // Only a sync through the page cache lets the appender end the segment meanwhile.
+            log.tail().expectLateReader();
 
             log.force();
 
@@ -472,6 +474,8 @@ class LogRollTest {
             log.force();
             append(log, 1, 100);
             appending.add(log);
+            // Only a sync through the page cache lets the appender end the segment meanwhile.
+            log.tail().expectLateReader();
 
             log.force();
 

@@ -2,6 +2,7 @@ package io.balsa.node.replica;
 
 import io.balsa.consensus.Raft;
 import io.balsa.consensus.Rest;
+import io.balsa.log.ReplicaLog;
 import io.balsa.node.replica.peers.Peers;
 import io.balsa.node.replica.peers.SpareFollowers;
 import io.balsa.node.replica.turn.Part;
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 final class CorePace {
     private final Raft raft;
     private final Rest rest;
+    private final ReplicaLog log;
     private final Schedule schedule;
     private final Peers peers;
     private final Election election;
@@ -35,6 +37,7 @@ final class CorePace {
     private long reportedIndex;
     private long deferredSequence;
     private boolean hasOtherVoters;
+    private boolean isMemberAway;
     private boolean awaitsFollower;
     private boolean mayRest;
     private boolean isDrained;
@@ -48,11 +51,13 @@ final class CorePace {
 
     CorePace(
             final Raft raft,
+            final ReplicaLog log,
             final GroupSeat seat,
             final Election election,
             final OutputRouter output,
             final long spareHoldNs) {
         this.raft = raft;
+        this.log = log;
         this.election = election;
         this.output = output;
         this.spareHoldNs = spareHoldNs;
@@ -108,6 +113,7 @@ final class CorePace {
     /** Looks at the members and their connections again. */
     void onNews() {
         presentMask = peers.presentMask(raft.membership());
+        isMemberAway = Long.bitCount(presentMask) < raft.membership().memberCount() - 1;
         mayRest = peers.areWatched();
         hasOtherVoters = Long.bitCount(raft.membership().incomingMask()) > 1;
         election.onNews(presentMask);
@@ -151,6 +157,9 @@ final class CorePace {
                 && rest.beginEarly(output, presentMask)) {
             restBeganTick = schedule.elapsedTicks();
             hasOutput = true;
+        }
+        if (isMemberAway) {
+            log.expectLateReader();
         }
         isDrained = true;
         return hasOutput;

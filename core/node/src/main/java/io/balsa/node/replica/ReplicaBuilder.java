@@ -180,7 +180,7 @@ public final class ReplicaBuilder {
         leadership = new LeadershipNotice(
                 config.timing(), raft, apply, host.addresses().leaseLimits(), host.turnGapNs(), schedule);
         output = newOutput();
-        core = new CorePace(raft, seat, election, output, config.spareHoldNs());
+        core = new CorePace(raft, log, seat, election, output, config.spareHoldNs());
         statusWriter = new StatusWriter(seat, local, snapshots, host.addresses());
     }
 
