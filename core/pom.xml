@@ -128,6 +128,18 @@
             </goals>
             <configuration>
               <target>
+                <fileset id="uncompiled" dir="${project.basedir}" includes="*/src/main/java/**/*.java"
+                         excludes="consensus/**,simulator/**,testkit/**,**/package-info.java">
+                  <date datetime="${maven.build.timestamp}" pattern="yyyy-MM-dd'T'HH:mm:ssX" when="before" granularity="0"/>
+                  <depend targetdir="${project.basedir}">
+                    <regexpmapper from="^([^/]*)/src/main/java/(.*)[.]java$" to="\1/target/classes/\2.class" handledirsep="true"/>
+                  </depend>
+                </fileset>
+                <fail message="A module below core has sources that are not compiled; add -am, as in: mvn -pl core -am package">
+                  <condition>
+                    <resourcecount refid="uncompiled" when="greater" count="0"/>
+                  </condition>
+                </fail>
                 <!-- The compiler would delete the classes on this list, although they may have moved to a part since. -->
                 <delete file="${project.build.directory}/maven-status/maven-compiler-plugin/compile/default-compile/createdFiles.lst" quiet="true"/>
                 <sync todir="${project.build.outputDirectory}/io" overwrite="true">
@@ -268,6 +280,8 @@
           <overview>${project.basedir}/src/main/javadoc/overview.html</overview>
           <!-- The pages "Use" would also list @hidden classes. -->
           <use>false</use>
+          <!-- The parts have no pages of their own. -->
+          <detectOfflineLinks>false</detectOfflineLinks>
           <!-- With the classes of balsa-consensus, so that links to them work wherever these pages are. -->
           <sourcepath>${library.sources}</sourcepath>
           <additionalOptions>
@@ -485,7 +499,12 @@
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>build-helper-maven-plugin</artifactId>
             <executions>
-              <execution><id>named-tests</id><phase>none</phase></execution>
+              <execution>
+                <id>named-tests</id>
+                <configuration>
+                  <name>requiresTest</name>
+                </configuration>
+              </execution>
             </executions>
           </plugin>
           <plugin>
@@ -502,10 +521,10 @@
                     <fail message="No tests were executed: test=${test}; check the name, and add -am for a test of a part">
                       <condition>
                         <and>
-                          <matches string="${session.request.selectedProjects}" pattern="^\[(\./|:balsa-)?core/?\]$"/>
+                          <istrue value="${requiresTest}"/>
                           <resourcecount count="0">
                             <fileset dir="${project.basedir}" includes="target/surefire-reports/*.xml,*/target/surefire-reports/*.xml">
-                              <date millis="${session.request.startTime.time}" when="after"/>
+                              <date datetime="${maven.build.timestamp}" pattern="yyyy-MM-dd'T'HH:mm:ssX" when="after" granularity="0"/>
                             </fileset>
                           </resourcecount>
                         </and>

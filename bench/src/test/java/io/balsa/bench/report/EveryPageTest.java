@@ -74,11 +74,10 @@ class EveryPageTest {
                         files.filter(file -> file.toString().endsWith(".html")).toList();
                 assertThat(templates).isNotEmpty();
                 for (final Path template : templates) {
-                    final List<String> fixed =
-                            List.of(Files.readString(template).split("\\{\\{[^}]+}}"));
-                    assertThat(pages.stream().anyMatch(page -> fixed.stream().allMatch(page::contains)))
-                            .as("SamplePage has a page made from %s", template)
-                            .isTrue();
+                    // No page has all sections that are marked data-only, so each line may be in another page.
+                    assertThat(Files.readString(template).split("\\{\\{[^}]+}}| data-only=\"[^\"]*\"|\n"))
+                            .as("SamplePage has pages with every part of %s", template)
+                            .allMatch(fixed -> pages.stream().anyMatch(page -> page.contains(fixed)));
                 }
             }
         }
