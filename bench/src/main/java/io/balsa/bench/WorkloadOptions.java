@@ -14,7 +14,7 @@ import picocli.CommandLine.Spec;
 
 /** The options that say what the nodes run and what the clients send. */
 final class WorkloadOptions {
-    /** The load polls one connection for each group. */
+    /** Each group has a whole state machine, and the nodes of the profiles have small heaps. */
     private static final int MOST_GROUPS = 1_000;
 
     @Spec(Spec.Target.MIXEE)
@@ -43,8 +43,8 @@ final class WorkloadOptions {
             names = "--groups",
             paramLabel = "N",
             description =
-                    "Run hosts with this many groups, at most " + MOST_GROUPS + ", and send to the groups in turn."
-                            + " Only loads are then measured. Default: as in the profile.")
+                    "Run hosts with this many groups, at most " + MOST_GROUPS + ", and send to the groups in turn,"
+                            + " through one GroupClient. Only loads are then measured. Default: as in the profile.")
     private @Nullable Integer groups;
 
     /** Returns whether any of these options has a value. */

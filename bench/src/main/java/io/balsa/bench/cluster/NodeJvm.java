@@ -62,7 +62,7 @@ public final class NodeJvm {
             running = node;
             watch(node::awaitStop, node::failure);
         } else {
-            final NodeConfig config = ServiceHost.config(settings, groups);
+            final NodeConfig config = ServiceHost.config(settings);
             final RaftHost host = RaftHost.launch(config, groupId -> service.newMachine());
             running = host;
             watch(host::awaitStop, host::failure);

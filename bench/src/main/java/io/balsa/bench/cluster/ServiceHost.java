@@ -1,7 +1,6 @@
 package io.balsa.bench.cluster;
 
 import io.balsa.node.NodeConfig;
-import io.balsa.node.NodeSetting;
 import java.io.IOException;
 import java.util.Properties;
 
@@ -13,14 +12,10 @@ public final class ServiceHost {
     public static void main(final String[] arguments) throws IOException, InterruptedException {
         final int groups = Integer.parseInt(arguments[1]);
         final Properties settings = ServiceNode.settings(arguments[3]);
-        ServiceNode.runHost(() -> config(settings, groups), groups, groupId -> ServiceNode.machine(arguments[0]));
+        ServiceNode.runHost(() -> config(settings), groups, groupId -> ServiceNode.machine(arguments[0]));
     }
 
-    static NodeConfig config(final Properties settings, final int groups) {
-        // Each group has its own client. A client holds two connections while it looks for the leader.
-        return NodeConfig.builder()
-                .set(NodeSetting.MAX_CONNECTIONS, NodeSetting.MAX_CONNECTIONS.defaultValue() + 2L * groups)
-                .properties(settings)
-                .build();
+    static NodeConfig config(final Properties settings) {
+        return NodeConfig.builder().properties(settings).build();
     }
 }

@@ -6,8 +6,6 @@ import io.balsa.bench.workload.Operation;
 import io.balsa.bench.workload.Workload;
 import io.balsa.client.ClientConfig;
 import io.balsa.client.EventHandler;
-import io.balsa.client.PipelinedClient;
-import io.balsa.client.ReplyHandler;
 import io.balsa.client.ResponseStatus;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -23,10 +21,12 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends the operations of a {@link Workload} with the public client. Several clients take turns, each with its own session. On hosts with many
- * groups, the clients are spread over the groups, and each group has at least one. Subscribers are further clients on the same thread.
+ * Sends the operations of a {@link Workload} with the public client. Several sessions take turns. With one group, each session is a
+ * {@link NodesClient}. On hosts, a {@link HostsClient} has one session with each group, and only further sessions need further clients.
+ * Subscribers are further sessions on the same thread.
  *
  * <p>Threading: see {@link CommandPort}. Allocates nothing in steady state, as long as the clients accept each request at once.
+ * On hosts, a request of more than 16 KiB is copied into a new array.
  */
 public final class WorkloadPort implements CommandPort, AutoCloseable {
     /** Name of the kind under which the latencies of events are reported. */
@@ -48,6 +48,9 @@ public final class WorkloadPort implements CommandPort, AutoCloseable {
     /** The clients share the two limits above, but each gets at least one of this many parts. */
     private static final int MOST_SHARES = 256;
 
+    /** The default of {@code session.window}. A group queues as many requests again. */
+    private static final int GROUP_OUTSTANDING = 4096;
+
     private static final int PREPARING_OUTSTANDING = 128;
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(30);
 
@@ -55,7 +58,10 @@ public final class WorkloadPort implements CommandPort, AutoCloseable {
     private final List<String> kinds;
     private final RandomGenerator random;
     private final ClientConfig.Builder config;
+    /** The number of groups of the hosts; 0 for nodes. */
     private final int groups;
+
+    private final EventHandler subscription = new Subscription();
     private final Client[] clients;
     /** Only the port that has prepared the state has subscribers. */
     private Client[] subscribers = {};
@@ -69,6 +75,7 @@ public final class WorkloadPort implements CommandPort, AutoCloseable {
     private int load;
 
     private int turn;
+    private int groupTurn;
     private int answeredKind;
     private long requests;
     private long requestBytes;
@@ -111,12 +118,28 @@ public final class WorkloadPort implements CommandPort, AutoCloseable {
         kinds = List.copyOf(workload.kinds());
         random = new SplittableRandom(seed);
         final int shares = Math.min(MOST_SHARES, Integer.highestOneBit(count));
-        config.maxOutstanding(OUTSTANDING / shares).retainedBytes(RETAINED_BYTES / shares);
-        clients = new Client[count];
-        Arrays.setAll(
-                clients,
-                i -> new Client((groups == 0 ? config : config.group(i % groups)).build(), OUTSTANDING / shares));
+        clients = groups == 0
+                ? open(count, OUTSTANDING / shares, RETAINED_BYTES / shares, false)
+                : open(count, GROUP_OUTSTANDING, RETAINED_BYTES, false);
         awaited = clients[0];
+    }
+
+    /** Opens as few clients as have this many sessions. The limits apply to each session. */
+    private Client[] open(
+            final int sessions, final int outstanding, final int retainedBytes, final boolean areSubscribers) {
+        config.maxOutstanding(outstanding).retainedBytes(retainedBytes);
+        final int most = Math.max(1, groups);
+        final Client[] opened = new Client[Math.ceilDiv(sessions, most)];
+        Arrays.setAll(opened, i -> {
+            final int own = Math.min(most, sessions - i * most);
+            return new Client(
+                    groups == 0
+                            ? new NodesClient(
+                                    (areSubscribers ? config.events(subscription) : config).build(), outstanding)
+                            : new HostsClient(config.build(), own, areSubscribers, subscription),
+                    own);
+        });
+        return opened;
     }
 
     /** Waits for the sessions, and starts another load on them. Its tags start at 0 again. */
@@ -146,7 +169,8 @@ public final class WorkloadPort implements CommandPort, AutoCloseable {
                 throw new IllegalStateException(
                         "timed out waiting for a session with the cluster: seconds=" + timeout.toSeconds()
                                 + ", clients=" + (clients.length + subscribers.length) + ", withoutSession=" + missing
-                                + (missing < clients.length + subscribers.length
+                                + (groups > 0 ? "; each group must exist and have a leader: groups=" + groups : "")
+                                + (groups == 0 && missing < clients.length + subscribers.length
                                         ? "; use fewer clients, or raise the nodes' limits of connections and sessions"
                                         : ""));
             }
@@ -170,11 +194,11 @@ public final class WorkloadPort implements CommandPort, AutoCloseable {
             }
         };
         for (long sent = 0; sent < count || client.calls > 0; ) {
-            if (!client.session.isConnected()) {
+            if (!client.link.isConnected()) {
                 awaitConnected(CONNECT_TIMEOUT);
             }
             for (; sent < count && client.calls < PREPARING_OUTSTANDING && client.isReady(); sent++) {
-                final Call call = start(client, sent, sent);
+                final Call call = start(client, 0, sent, sent);
                 workload.prepare(call);
                 call.checkSent();
             }
@@ -186,24 +210,18 @@ public final class WorkloadPort implements CommandPort, AutoCloseable {
 
     private void subscribe(final AnswerHandler check, final Runnable tick) {
         nextNumber = 0;
-        subscribers = new Client[workload.subscribers()];
-        Arrays.setAll(
-                subscribers,
-                i -> new Client(
-                        (groups == 0 ? config : config.group(i % groups))
-                                .maxOutstanding(PREPARING_OUTSTANDING)
-                                .retainedBytes(RETAINED_BYTES / MOST_SHARES)
-                                .events(new Subscription())
-                                .build(),
-                        PREPARING_OUTSTANDING));
-        for (int i = 0; i < subscribers.length; i++) {
-            awaitConnected(CONNECT_TIMEOUT);
-            final Call call = start(subscribers[i], i, i);
-            workload.subscribe(call);
-            call.checkSent();
-            while (subscribers[i].calls > 0) {
-                poll(check, POLL_NS);
-                tick.run();
+        subscribers = open(workload.subscribers(), PREPARING_OUTSTANDING, RETAINED_BYTES / MOST_SHARES, true);
+        long number = 0;
+        for (final Client subscriber : subscribers) {
+            for (int groupId = 0; groupId < subscriber.groups; groupId++, number++) {
+                awaitConnected(CONNECT_TIMEOUT);
+                final Call call = start(subscriber, groupId, number, number);
+                workload.subscribe(call);
+                call.checkSent();
+                while (subscriber.calls > 0) {
+                    poll(check, POLL_NS);
+                    tick.run();
+                }
             }
         }
     }
@@ -214,8 +232,11 @@ public final class WorkloadPort implements CommandPort, AutoCloseable {
         if (!client.isReady()) {
             return false;
         }
-        turn = turn + 1 < clients.length ? turn + 1 : 0;
-        final Call call = start(client, tag, nextNumber++);
+        final Call call = start(client, groupTurn, tag, nextNumber++);
+        if (++groupTurn == client.groups) {
+            groupTurn = 0;
+            turn = turn + 1 < clients.length ? turn + 1 : 0;
+        }
         call.kind = workload.next(call);
         call.checkSent();
         if (call.kind < 0 || call.kind >= kinds.size()) {
@@ -225,9 +246,10 @@ public final class WorkloadPort implements CommandPort, AutoCloseable {
         return true;
     }
 
-    private Call start(final Client client, final long tag, final long number) {
+    private Call start(final Client client, final int groupId, final long tag, final long number) {
         final Call call = unused.isEmpty() ? new Call() : unused.pop();
         call.client = client;
+        call.groupId = groupId;
         call.ofLoad = load;
         call.tag = tag;
         call.number = number;
@@ -301,7 +323,7 @@ public final class WorkloadPort implements CommandPort, AutoCloseable {
         int missing = 0;
         for (final Client client : some) {
             client.poll(0);
-            missing += client.session.isConnected() ? 0 : 1;
+            missing += client.link.isConnected() ? 0 : 1;
         }
         return missing;
     }
@@ -309,7 +331,7 @@ public final class WorkloadPort implements CommandPort, AutoCloseable {
     @Override
     public void wakeup() {
         isWoken = true;
-        awaited.session.wakeup();
+        awaited.link.wakeup();
     }
 
     @Override
@@ -346,7 +368,7 @@ public final class WorkloadPort implements CommandPort, AutoCloseable {
 
     @Override
     public void close() {
-        Stream.concat(Stream.of(clients), Stream.of(subscribers)).forEach(client -> client.session.close());
+        Stream.concat(Stream.of(clients), Stream.of(subscribers)).forEach(client -> client.link.close());
     }
 
     /** Counts the events of a subscriber, and reports those that an operation of this load has caused. */
@@ -375,38 +397,29 @@ public final class WorkloadPort implements CommandPort, AutoCloseable {
     /** A request that its client could not accept yet. */
     private record Held(Call call, boolean isQuery, DirectBuffer bytes) {}
 
-    /** A session, and its unanswered operations by the sequence numbers of their requests. */
-    private static final class Client implements ReplyHandler {
-        private final PipelinedClient session;
-        private final Call[] commands;
-        private final Call[] queries;
+    /** A client, and the requests that wait for it. */
+    private static final class Client {
+        private final LoadClient link;
+        private final int groups;
         private final ArrayDeque<Held> held = new ArrayDeque<>();
-        private final int mask;
         private int calls;
 
-        Client(final ClientConfig config, final int outstanding) {
-            commands = new Call[outstanding];
-            queries = new Call[outstanding];
-            mask = outstanding - 1;
-            session = new PipelinedClient(config, this);
+        Client(final LoadClient link, final int groups) {
+            this.link = link;
+            this.groups = groups;
         }
 
         boolean isReady() {
-            return held.isEmpty() && session.isConnected();
+            return held.isEmpty() && link.isConnected();
         }
 
         boolean trySend(
                 final Call call, final boolean isQuery, final DirectBuffer buffer, final int offset, final int length) {
-            final long sequence =
-                    isQuery ? session.offerQuery(buffer, offset, length) : session.offerCommand(buffer, offset, length);
-            if (sequence >= 0) {
-                (isQuery ? queries : commands)[(int) sequence & mask] = call;
-            }
-            return sequence >= 0;
+            return link.trySend(call.groupId, isQuery, buffer, offset, length, call);
         }
 
         int poll(final long maxWaitNs) {
-            final int answered = maxWaitNs > 0 ? session.poll(maxWaitNs) : session.poll();
+            final int answered = link.poll(maxWaitNs);
             for (Held next = held.peek();
                     next != null
                             && trySend(
@@ -420,31 +433,12 @@ public final class WorkloadPort implements CommandPort, AutoCloseable {
             }
             return answered;
         }
-
-        @Override
-        public void onCommandReply(
-                final long sequence,
-                final ResponseStatus status,
-                final DirectBuffer buffer,
-                final int offset,
-                final int length) {
-            commands[(int) sequence & mask].onReply(status, buffer, offset, length);
-        }
-
-        @Override
-        public void onQueryReply(
-                final long sequence,
-                final ResponseStatus status,
-                final DirectBuffer buffer,
-                final int offset,
-                final int length) {
-            queries[(int) sequence & mask].onReply(status, buffer, offset, length);
-        }
     }
 
     /** An operation in progress. */
-    private final class Call implements Operation {
+    private final class Call implements Operation, LoadClient.Receiver {
         private Client client = clients[0];
+        private int groupId;
         private int ofLoad;
         private long tag;
         private long number;
@@ -509,7 +503,9 @@ public final class WorkloadPort implements CommandPort, AutoCloseable {
             }
         }
 
-        void onReply(final ResponseStatus status, final DirectBuffer buffer, final int offset, final int length) {
+        @Override
+        public void onReply(
+                final ResponseStatus status, final DirectBuffer buffer, final int offset, final int length) {
             isSent = false;
             final String failure = failure(status, buffer, offset, length);
             if (!isSent) {

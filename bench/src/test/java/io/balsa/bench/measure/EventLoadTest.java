@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.balsa.bench.load.Arrivals;
 import io.balsa.bench.load.WorkloadPort;
 import io.balsa.bench.profile.BenchSettings;
-import io.balsa.bench.profile.ProfileException;
 import io.balsa.bench.stats.LatencyTrack;
 import io.balsa.bench.workload.Operation;
 import io.balsa.bench.workload.Workload;
@@ -14,6 +13,7 @@ import io.balsa.client.ClientConfig;
 import io.balsa.client.FreePorts;
 import io.balsa.node.Member;
 import io.balsa.node.NodeConfig;
+import io.balsa.node.RaftHost;
 import io.balsa.node.RaftNode;
 import io.balsa.statemachine.CommittedCommand;
 import io.balsa.statemachine.Events;
@@ -21,16 +21,19 @@ import io.balsa.statemachine.ResponseWriter;
 import io.balsa.statemachine.SessionEnd;
 import io.balsa.statemachine.SessionStateMachine;
 import io.balsa.testing.Slow;
-import java.io.IOException;
+import io.balsa.testing.Spin;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A workload with subscribers. */
 @Slow
@@ -40,21 +43,23 @@ class EventLoadTest {
     @TempDir
     private Path directory;
 
-    @Test
-    void shouldTimeTheEventsOfEachLoadApartFromItsCommands() throws Exception {
+    /** With groups, each of the two groups has one of the two subscribers. */
+    @ParameterizedTest
+    @CsvSource({"0, 2", "2, 1"})
+    void shouldTimeTheEventsOfEachLoadApartFromItsCommands(final int groups, final int subscribers) throws Exception {
         final LoadSpec closed = new LoadSpec("closed", 4, null, 0, 0.3);
         final LoadSpec open = new LoadSpec("open", 0, Arrivals.constant(200), 0, 0.3);
 
-        final List<SentLoad> sent = send(Orders.class, closed, open);
+        final List<SentLoad> sent = send(groups, Orders.class, closed, open);
 
         for (final LoadSpec load : List.of(closed, open)) {
             final SentLoad result = sent.get(load.equals(closed) ? 0 : 1);
             assertThat(result.failure()).isNull();
-            assertThat(result.outcomes().receivedEvents()).isEqualTo(4 * result.completed());
+            assertThat(result.outcomes().receivedEvents()).isEqualTo(2 * subscribers * result.completed());
             assertThat(result.outcomes().missedEvents()).isZero();
             assertThat(result.latencies(LatencyTrack.kindTag(load.name(), WorkloadPort.EVENTS))
                             .getTotalCount())
-                    .isEqualTo(2 * result.completed());
+                    .isEqualTo(subscribers * result.completed());
             assertThat(result.latencies(load.name()).getTotalCount()).isLessThanOrEqualTo(result.completed());
             assertThat(result.rateText()).endsWith("events received, 0 missed");
         }
@@ -62,12 +67,12 @@ class EventLoadTest {
 
     @Test
     void shouldFailTheLoadWhenAnEventIsWrong() {
-        assertThatThrownBy(() -> send(WrongTrades.class, new LoadSpec("closed", 1, null, 0, 10)))
+        assertThatThrownBy(() -> send(0, WrongTrades.class, new LoadSpec("closed", 1, null, 0, 10)))
                 .hasMessageContaining("wrong trade");
     }
 
-    private List<SentLoad> send(final Class<? extends Workload> workload, final LoadSpec... loads)
-            throws ProfileException, IOException, InterruptedException {
+    private List<SentLoad> send(final int groups, final Class<? extends Workload> workload, final LoadSpec... loads)
+            throws Exception {
         final List<Integer> ports = FreePorts.find(23_500, 2);
         final NodeConfig config = NodeConfig.builder()
                 .clusterId(7)
@@ -75,10 +80,10 @@ class EventLoadTest {
                 .members(new Member(1, "127.0.0.1", ports.get(0), ports.get(1)))
                 .dataDirectory(directory)
                 .build();
-        try (RaftNode node = RaftNode.launch(config, new Trades());
+        try (AutoCloseable _ = launch(config, groups);
                 LocalSender sender = LocalSender.open(
-                        ClientConfig.builder().members(node.config().self().clientAddress()),
-                        BenchSettings.of(Map.of("workload", workload.getName())),
+                        ClientConfig.builder().members(config.self().clientAddress()),
+                        BenchSettings.of(Map.of("workload", workload.getName(), "cluster.groups", "" + groups)),
                         () -> {})) {
             final List<SentLoad> sent = new ArrayList<>();
             for (final LoadSpec load : loads) {
@@ -86,6 +91,15 @@ class EventLoadTest {
             }
             return sent;
         }
+    }
+
+    private static AutoCloseable launch(final NodeConfig config, final int groups) {
+        if (groups == 0) {
+            return RaftNode.launch(config, new Trades());
+        }
+        final RaftHost host = RaftHost.launch(config, _ -> new Trades());
+        IntStream.range(0, groups).forEach(groupId -> Spin.join(host.create(groupId, 1)));
+        return host;
     }
 
     /** Has two subscribers. */
