@@ -36,7 +36,8 @@ import picocli.CommandLine.Spec;
         description = {
             "Searches for better node settings and JVM flags, on clusters of three processes. First it"
                     + " measures the effect of each change. Then it compares combinations of the best changes."
-                    + " Finally, it compares the winner with the original profile in new processes.",
+                    + " Finally, it compares the winner with the original profile in new processes."
+                    + " That ends early if the lead is too small to be proven.",
             "The search covers: the garbage collector; huge pages; whether a separate thread syncs the log;"
                     + " whether a leader waits for its own sync; how long an idle thread polls for work;"
                     + " the maximum work per duty cycle; the maximum size of a message; how many messages to a follower"
@@ -61,9 +62,10 @@ final class TuneCommand implements Callable<Integer> {
     @Option(
             names = "--minutes",
             paramLabel = "M",
-            defaultValue = "20",
-            description = "Approximate duration of the search, at least 5 minutes. A longer search tries more settings,"
-                    + " and finds smaller differences. Only a long one tries JVM flags. Default: ${DEFAULT-VALUE}.")
+            defaultValue = "" + TuneRun.DEFAULT_MINUTES,
+            description =
+                    "Approximate duration of the search, at least 5 minutes. A longer search finds smaller"
+                            + " differences. One below the default may leave out JVM flags and some settings. Default: ${DEFAULT-VALUE}.")
     private double minutes;
 
     @Option(

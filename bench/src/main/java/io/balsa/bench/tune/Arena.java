@@ -29,6 +29,11 @@ interface Arena {
     /** Makes all further trials run in new processes. These warm up with the given candidates, of which the first is unchanged. */
     default void renew(final List<Candidate> candidates) {}
 
+    /** Returns how long the warm-up of new processes takes. */
+    default double warmupSeconds() {
+        return 0;
+    }
+
     /** Returns the time until the search should end. */
     default double secondsLeft() {
         return Double.POSITIVE_INFINITY;

@@ -67,6 +67,7 @@ final class ClusterArena implements Arena, AutoCloseable {
     private TrialLoad shortLoad;
 
     private ProcessUse measured = ProcessUse.NONE;
+    private double warmupSeconds;
     private int ratePerSecond;
     private boolean isRateStated;
     private int order;
@@ -115,6 +116,11 @@ final class ClusterArena implements Arena, AutoCloseable {
     public void renew(final List<Candidate> candidates) {
         close();
         paths = candidates;
+    }
+
+    @Override
+    public double warmupSeconds() {
+        return warmupSeconds;
     }
 
     @Override
@@ -201,6 +207,7 @@ final class ClusterArena implements Arena, AutoCloseable {
                     spent >= (set > 0 ? set : share == null ? TuneScope.blindWarmupSeconds(seconds) : seconds);
             final boolean isWarm = share == null ? isOver : share <= LAUNCHED_SHARE;
             if (isWarm && uses.size() >= paths.size()) {
+                warmupSeconds = spent;
                 progress.result("warmed up for %.0f s".formatted(spent));
                 return true;
             }

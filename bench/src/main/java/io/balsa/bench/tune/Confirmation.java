@@ -28,7 +28,8 @@ import org.jspecify.annotations.Nullable;
  * @param reasons reasons as text, starting with the decisive reason
  */
 record Confirmation(List<MetricVerdict> verdicts, boolean better, List<String> reasons) {
-    private static final double LEAST_MARGIN = Math.log(1.02);
+    /** No smaller gain counts, however quiet the machine is. */
+    static final double LEAST_MARGIN = Math.log(1.02);
 
     /**
      * The results of three trials that ran directly after each other. The result of a failed trial is null.
@@ -42,6 +43,11 @@ record Confirmation(List<MetricVerdict> verdicts, boolean better, List<String> r
             @Nullable Figures winner) {
         boolean isComplete() {
             return base != null && again != null && winner != null;
+        }
+
+        /** Returns the winner's cost minus the profile's cost. The block must be complete. */
+        double difference(final Objective metric) {
+            return cost(metric, winner) - cost(metric, base);
         }
     }
 

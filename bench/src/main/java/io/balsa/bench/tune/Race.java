@@ -177,6 +177,11 @@ final class Race {
         return runner(name).estimate();
     }
 
+    /** Returns a challenger's cost minus the profile's cost, for each round. */
+    List<Double> differences(final String name) {
+        return List.copyOf(runner(name).differences);
+    }
+
     /** Returns the number of rounds in which a challenger ran. */
     int rounds(final String name) {
         return runner(name).differences.size();

@@ -40,6 +40,11 @@ final class RecordingArena implements Arena {
     }
 
     @Override
+    public double warmupSeconds() {
+        return arena.warmupSeconds();
+    }
+
+    @Override
     public double secondsLeft() {
         return arena.secondsLeft();
     }

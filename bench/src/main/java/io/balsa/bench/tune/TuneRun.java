@@ -22,6 +22,9 @@ import java.util.List;
  * <p>Threading: one thread. After Ctrl-C, no nodes and no data are left, but the finished trials stay in {@code trials.ndjson}.
  */
 public final class TuneRun {
+    /** The default duration of a search. It covers all node settings and JVM flags. */
+    public static final int DEFAULT_MINUTES = 20;
+
     /**
      * Rate of the open loop as a share of the profile's throughput in a closed loop. At this rate, the cluster is busy but not saturated.
      * That holds even if a shared machine temporarily runs at half its speed.
@@ -128,7 +131,7 @@ public final class TuneRun {
         final TuneResult result =
                 new Tuner(space, request.objective(), request.from().name(), recording, request.seed()).run(plan);
         if (request.goal().p99Ms() > 0 && result.winner() == null) {
-            // The goal is judged by trials of the unchanged profile, and without a race there are none yet.
+            // The goal is judged by trials of the unchanged profile, and there may be too few of them yet.
             for (int round = 1; round <= Confirmation.fewestBlocks(); round++) {
                 recording.measure(
                         Phase.CONFIRM, round, Candidate.unchanged(request.from().name()));

@@ -10,8 +10,11 @@ import java.util.stream.Collectors;
  * @param remarks names the factors that are left out, if there are any
  */
 record TuneScope(SearchSpace space, double trialsSeconds, List<String> remarks) {
-    /** The screen has five further combinations of flags, and each block of the confirmation has two. */
-    private static final int FLAG_WARMUPS = 5 + 2 * Confirmation.fewestBlocks();
+    /**
+     * The screen has five further combinations of flags, and the confirmation has new JVMs. A winner with other flags needs more. Such a
+     * winner is rare, so the plan keeps no time for it.
+     */
+    private static final int FLAG_WARMUPS = 5 + 1;
 
     private static final double MOST_WARMUP_SHARE = 0.7;
     /** Each setting adds paths to the warm-up, and noise to the screen. */
@@ -29,11 +32,12 @@ record TuneScope(SearchSpace space, double trialsSeconds, List<String> remarks) 
         return all.first(Math.min(all.settings(), (int) (minutes / MINUTES_PER_SETTING)));
     }
 
-    /** Adds the JVM flags if their warm-ups fit, each as long as the first one. */
+    /** Adds the JVM flags if their warm-ups fit, each as long as the first one. A search of the default length always has them. */
     static TuneScope of(final SearchSpace all, final double minutes, final double warmupSeconds) {
         final double minutesForSettings = Math.ceil(MINUTES_PER_SETTING * all.settings());
-        final double minutesForAll =
-                Math.max(minutesForSettings, Math.ceil((1 + FLAG_WARMUPS) * warmupSeconds / MOST_WARMUP_SHARE / 60));
+        final double minutesForWarmups = Math.ceil((1 + FLAG_WARMUPS) * warmupSeconds / MOST_WARMUP_SHARE / 60);
+        final double minutesForAll = Math.min(
+                TuneRun.DEFAULT_MINUTES, Math.max(Math.ceil(MINUTES_PER_SETTING * all.size()), minutesForWarmups));
         if (minutes >= minutesForAll) {
             return new TuneScope(all, 60 * minutes - (1 + FLAG_WARMUPS) * warmupSeconds, List.of());
         }

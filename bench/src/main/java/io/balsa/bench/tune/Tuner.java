@@ -58,7 +58,7 @@ final class Tuner {
         challengers.stream().limit(1).forEach(best -> reportBest(best.words(), screening.estimate(best)));
         final Race race =
                 new Race(base.name(), challengers.stream().map(Candidate::name).toList());
-        final int spent = run(race, challengers, plan.raceTrials());
+        final int spent = run(race, challengers, plan);
         final List<CandidateRecord> candidates = challengers.stream()
                 .map(challenger -> new CandidateRecord(
                         challenger.name(),
@@ -71,16 +71,21 @@ final class Tuner {
                 ? challengers.stream().findFirst()
                 : race.winner().flatMap(name -> named(challengers, name));
         if (winner.isEmpty()) {
-            return new TuneResult(
-                    screening,
-                    candidates,
-                    null,
-                    List.of(),
-                    false,
-                    List.of("no combination of changes was better than the original profile"));
+            return withoutWinner(
+                    screening, candidates, "no combination of changes was better than the original profile");
         }
         final int spared = (plan.raceTrials() - spent) / TunePlan.CONFIRM_TRIALS;
-        final Confirmation confirmation = confirm(winner.get(), plan.confirmBlocks() + Math.max(0, spared));
+        final int blocks = blocksThatFit(winner.get(), plan.confirmBlocks() + Math.max(0, spared), plan);
+        final Lead lead = new Lead(race.differences(winner.get().name()));
+        final List<Confirmation.Block> measured = confirm(winner.get(), blocks, lead, plan);
+        if (measured.size() < blocks && !lead.with(objective, measured).canWin(blocks)) {
+            return withoutWinner(
+                    screening,
+                    candidates,
+                    "not confirmed: " + winner.get().words() + ": "
+                            + lead.with(objective, measured).describe(objective, blocks));
+        }
+        final Confirmation confirmation = Confirmation.of(objective, measured);
         return new TuneResult(
                 screening,
                 candidates,
@@ -88,6 +93,20 @@ final class Tuner {
                 confirmation.verdicts(),
                 confirmation.better(),
                 confirmation.reasons());
+    }
+
+    private static TuneResult withoutWinner(
+            final Screening screening, final List<CandidateRecord> candidates, final String reason) {
+        return new TuneResult(screening, candidates, null, List.of(), false, List.of(reason));
+    }
+
+    /** Returns the duration of a block of the confirmation. With other flags, it includes two warm-ups. */
+    private double blockSeconds(final Candidate winner, final TunePlan plan) {
+        return TunePlan.CONFIRM_TRIALS * plan.trialSeconds() + (winner.changesFlags() ? 2 * arena.warmupSeconds() : 0);
+    }
+
+    private int blocksThatFit(final Candidate winner, final int planned, final TunePlan plan) {
+        return (int) Math.clamp(arena.secondsLeft() / blockSeconds(winner, plan), Confirmation.fewestBlocks(), planned);
     }
 
     private void reportBest(final String changes, final double cost) {
@@ -117,14 +136,17 @@ final class Tuner {
     }
 
     /**
-     * Runs rounds until the race between the candidate settings is decided, or until {@code trials} allows no further round. Returns the
+     * Runs rounds until the race between the candidate settings is decided, or until the plan allows no further round. Returns the
      * number of trials that were run.
      */
-    private int run(final Race race, final List<Candidate> challengers, final int trials)
+    private int run(final Race race, final List<Candidate> challengers, final TunePlan plan)
             throws IOException, InterruptedException {
         int spent = 0;
-        for (int round = 1; !race.isOver() && spent + race.running().size() + 1 <= trials; round++) {
-            if (round > Race.fewestRounds() && arena.secondsLeft() <= 0) {
+        for (int round = 1; !race.isOver() && spent + race.running().size() + 1 <= plan.raceTrials(); round++) {
+            final Candidate leader =
+                    race.winner().flatMap(name -> named(challengers, name)).orElse(base);
+            if (round > Race.fewestRounds()
+                    && arena.secondsLeft() <= Confirmation.fewestBlocks() * blockSeconds(leader, plan)) {
                 break;
             }
             final List<Candidate> order = new ArrayList<>(challengers);
@@ -147,7 +169,10 @@ final class Tuner {
         return spent;
     }
 
-    private Confirmation confirm(final Candidate winner, final int blocks) throws IOException, InterruptedException {
+    /** Runs the blocks of the confirmation, for as long as the lead can win. */
+    private List<Confirmation.Block> confirm(
+            final Candidate winner, final int blocks, final Lead lead, final TunePlan plan)
+            throws IOException, InterruptedException {
         final Candidate again = new Candidate(base.name() + AGAIN, base.changes());
         final List<Confirmation.Block> measured = new ArrayList<>();
         for (int block = 1; block <= blocks + SPARE_BLOCKS; block++) {
@@ -155,6 +180,13 @@ final class Tuner {
                     measured.stream().filter(Confirmation.Block::isComplete).count();
             if (complete >= Confirmation.fewestBlocks() && (block > blocks || arena.secondsLeft() <= 0)) {
                 break;
+            }
+            if (block <= blocks && !lead.with(objective, measured).canWin(blocks)) {
+                break;
+            }
+            if (block == 1 && blocks * blockSeconds(winner, plan) > arena.secondsLeft()) {
+                arena.report("the confirmation takes up to %.0f s, which is beyond --minutes"
+                        .formatted(blocks * blockSeconds(winner, plan)));
             }
             // Two JVMs differ by chance. If the winner has its own, only new ones make the blocks independent.
             if (block == 1 || winner.changesFlags()) {
@@ -168,6 +200,6 @@ final class Tuner {
             measured.add(new Confirmation.Block(
                     figures.get(base.name()), figures.get(again.name()), figures.get(winner.name())));
         }
-        return Confirmation.of(objective, measured);
+        return measured;
     }
 }

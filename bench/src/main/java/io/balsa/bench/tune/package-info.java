@@ -11,6 +11,7 @@
  *     ScreenDesign, Screening      screen: the effect of each change, with a Plackett-Burman design
  *     Race                         race: combinations of the changes that helped, in rounds; significantly worse combinations drop out
  *     Confirmation                 confirmation: compares the best combination with the profile, and the profile with itself
+ *       Lead                       ends the confirmation early if the lead is too small for the noise
  *     Arena                        runs trials: ClusterArena, or a simulated one in tests
  *   TuneRun                        a search on this machine
  *   TuningDirectory, ProfileWriter the result files

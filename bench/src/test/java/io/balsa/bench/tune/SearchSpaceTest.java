@@ -116,11 +116,24 @@ class SearchSpaceTest {
         assertThat(scope.remarks())
                 .singleElement()
                 .asString()
-                .contains("segment.bytes, GC, huge pages", "flags about 26")
+                .contains("segment.bytes, GC, huge pages", "flags about 13")
                 .doesNotContain("idle");
-        assertThat(TuneScope.of(all, 25, 60).space().factors()).hasSize(8).noneMatch(Factor::isFlag);
-        assertThat(TuneScope.of(all, 26, 60).space().factors()).hasSize(10);
-        assertThat(TuneScope.of(all, 26, 60).remarks()).isEmpty();
+        assertThat(TuneScope.of(all, 12, 60).space().factors()).hasSize(8).noneMatch(Factor::isFlag);
+        assertThat(TuneScope.of(all, 13, 60).space().factors()).hasSize(10);
+        assertThat(TuneScope.of(all, 13, 60).remarks()).isEmpty();
+    }
+
+    @Test
+    void shouldTryFlagsAtTheDefaultLengthHoweverSlowTheWarmupIs() {
+        final SearchSpace all = SearchSpace.of(profile(List.of()), 2);
+
+        for (final double warmupSeconds : new double[] {20, 50, 100, 300}) {
+            final TuneScope scope = TuneScope.of(all, TuneRun.DEFAULT_MINUTES, warmupSeconds);
+
+            assertThat(scope.space().factors()).extracting(Factor::name).contains("GC", "huge pages");
+            assertThat(scope.remarks()).isEmpty();
+        }
+        assertThat(TuneScope.of(all, 16, 100).space().factors()).noneMatch(Factor::isFlag);
     }
 
     @Test

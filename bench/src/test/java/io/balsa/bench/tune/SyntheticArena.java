@@ -21,6 +21,8 @@ final class SyntheticArena implements Arena {
 
     final List<String> reports = new ArrayList<>();
     int renewals;
+    double warmupSeconds;
+    double secondsLeft = Double.POSITIVE_INFINITY;
 
     private final Random random;
     private final Map<String, double[]> multipliers = new HashMap<>();
@@ -87,6 +89,16 @@ final class SyntheticArena implements Arena {
     @Override
     public void renew(final List<Candidate> candidates) {
         renewals++;
+    }
+
+    @Override
+    public double warmupSeconds() {
+        return warmupSeconds;
+    }
+
+    @Override
+    public double secondsLeft() {
+        return secondsLeft;
     }
 
     @Override

@@ -140,6 +140,40 @@ class TunerTest {
     }
 
     @Test
+    void shouldSpendFewTrialsOnTheConfirmationWhenNoChangeHelps() throws IOException, InterruptedException {
+        final int[] trials = new int[1];
+        final List<String> reasons = new ArrayList<>();
+
+        for (long seed = 1; seed <= 20; seed++) {
+            final SyntheticArena machine = new SyntheticArena(seed);
+            final Arena counting = (phase, round, candidate) -> {
+                trials[0] += phase == Phase.CONFIRM ? 1 : 0;
+                return machine.measure(phase, round, candidate);
+            };
+            reasons.addAll(new Tuner(SPACE, Objective.BALANCED, "default", counting, seed)
+                    .run(PLAN)
+                    .reasons());
+        }
+
+        assertThat(trials[0] / 20).isLessThan(PLAN.confirmBlocks() * TunePlan.CONFIRM_TRIALS / 3);
+        assertThat(reasons)
+                .anyMatch(reason -> reason.matches("not confirmed: .*: overall cost .* must exceed about .*"));
+    }
+
+    @Test
+    void shouldConfirmAFlagInTheFewestBlocksWhenItsWarmupsExceedTheTime() throws IOException, InterruptedException {
+        final SyntheticArena arena = new SyntheticArena(1).with("GC", "-XX:+UseZGC", 2, 0.5, 0.5);
+        arena.warmupSeconds = 60;
+        arena.secondsLeft = 500;
+
+        final TuneResult result = search(Objective.THROUGHPUT, arena, 1);
+
+        assertThat(result.better()).isTrue();
+        assertThat(arena.renewals).isEqualTo(Confirmation.fewestBlocks());
+        assertThat(arena.reports).contains("the confirmation takes up to 900 s, which is beyond --minutes");
+    }
+
+    @Test
     void shouldFindOneBadSettingAndRarelyAnythingElse() throws IOException, InterruptedException {
         for (final TunePlan plan : List.of(PLAN, TunePlan.of(0, 1))) {
             int exact = 0;
