@@ -38,6 +38,9 @@ final class CompareOptions extends SharedOptions {
     /** Whether the command compares the benchmarks of two builds, so that their difference can choose among all benchmarks. */
     boolean followsChange;
 
+    /** Whether the command measures only clusters. It then needs no benchmarks, and a user's project has none of Balsa's. */
+    boolean measuresClusters;
+
     /** Removes the options that choose the two sides from a command that chooses them itself, except for the kept ones. */
     static void withoutSides(final CommandSpec command, final String... kept) {
         Stream.of(
@@ -78,6 +81,11 @@ final class CompareOptions extends SharedOptions {
         settings = given(settings, "--warmup-iterations", BenchSetting.COMPARE_WARMUP_ITERATIONS, warmupIterations);
         settings = given(settings, "--iterations", BenchSetting.COMPARE_ITERATIONS, iterations);
         settings = given(settings, "--iteration-ms", BenchSetting.COMPARE_ITERATION_MS, iterationMs);
+        return measuresClusters ? settings : withBenchmarks(settings);
+    }
+
+    private BenchSettings withBenchmarks(final BenchSettings given) {
+        BenchSettings settings = given;
         final WantedBenchmarks known = new WantedBenchmarks(spec.commandLine());
         final List<String> unnamed = followsChange ? known.candidates(settings) : known.of(settings);
         final List<String> found = wanted.isEmpty() ? unnamed : known.find(wanted);
@@ -142,8 +150,12 @@ final class CompareOptions extends SharedOptions {
 
     /** Creates the directory of the comparisons, and keeps a copy of this build. */
     Comparisons open(final Path home, final Profile chosen) throws IOException {
-        final Path folder =
-                Files.createDirectories(output == null ? home.resolve("results").resolve("comparisons") : output);
+        final Path folder = folder(home);
         return new Comparisons(Suite.find(home, folder), chosen, folder, this);
+    }
+
+    /** Creates the directory of the comparisons. */
+    Path folder(final Path home) throws IOException {
+        return Files.createDirectories(output == null ? home.resolve("results").resolve("comparisons") : output);
     }
 }

@@ -1,6 +1,7 @@
 package io.balsa.bench;
 
 import io.balsa.bench.compare.ArmBuilder;
+import io.balsa.bench.compare.ClusterBuilds;
 import io.balsa.bench.compare.ComparisonPlans;
 import io.balsa.bench.compare.LoadArm;
 import io.balsa.bench.compare.LoadComparison;
@@ -16,6 +17,7 @@ import io.balsa.compare.build.SameBytes;
 import io.balsa.compare.comparison.ComparisonPlan;
 import io.balsa.compare.comparison.ComparisonRecord;
 import io.balsa.compare.comparison.Suite;
+import io.balsa.compare.environment.Environment;
 import io.balsa.compare.fork.Arm;
 import io.balsa.compare.fork.BenchmarkLister;
 import io.balsa.compare.fork.BenchmarkModule;
@@ -38,7 +40,7 @@ import java.util.stream.Stream;
  * @param folder parent directory of all comparisons
  * @param options the options that have no setting in a profile
  */
-record Comparisons(Suite suite, Profile profile, Path folder, SharedOptions options) {
+record Comparisons(Suite suite, Profile profile, Path folder, SharedOptions options) implements ClusterBuilds {
     private static final double MOST_MINUTES = 1_440;
 
     ArmBuilder builder() {
@@ -84,7 +86,7 @@ record Comparisons(Suite suite, Profile profile, Path folder, SharedOptions opti
                                 Stream.concat(WantedBenchmarks.typical(profile.settings()).stream(), wanted.stream())
                                         .toList())
                         .size();
-        final Edits edits = new Commits(suite.home()).edits(armA, armB, options.allowsIdentical);
+        final Edits edits = commits().edits(armA, armB, options.allowsIdentical);
         return sides().knowing(edits.withoutOtherCopies())
                 .choosing(new Request(common, total, common.size() == wanted.size(), options.demand()), this::planOf);
     }
@@ -120,7 +122,29 @@ record Comparisons(Suite suite, Profile profile, Path folder, SharedOptions opti
                 : settings;
     }
 
-    LoadArm cluster(final Arm build) throws IOException {
+    @Override
+    public Commits commits() {
+        return new Commits(suite.home());
+    }
+
+    @Override
+    public Environment environment() {
+        return suite.environment();
+    }
+
+    @Override
+    public Arm build(final String name, final String revision) throws IOException, InterruptedException {
+        return builder().build(name, revision);
+    }
+
+    @Override
+    public Arm base(final String from, final String to, final List<String> remarks)
+            throws IOException, InterruptedException {
+        return builder().base(from, to, remarks);
+    }
+
+    @Override
+    public LoadArm cluster(final Arm build) throws IOException {
         return LoadArm.of(build, profile, "", suite.jar());
     }
 

@@ -36,8 +36,9 @@ final class FlameOptions {
             names = "--event",
             paramLabel = "EVENT",
             split = ",",
-            description = "The event to sample: cpu, wall, alloc or lock. May be given more than once. Default: cpu for"
-                    + " benchmarks, cpu and wall for nodes.")
+            description =
+                    "The event to sample: cpu, wall, alloc or lock. May be given more than once. Default: cpu, and"
+                            + " for the nodes of flame also wall.")
     private @Nullable List<String> events;
 
     @Option(

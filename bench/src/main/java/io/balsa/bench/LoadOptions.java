@@ -5,6 +5,7 @@ import io.balsa.bench.profile.BenchSetting;
 import io.balsa.bench.profile.BenchSettings;
 import io.balsa.bench.profile.Profile;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -17,6 +18,21 @@ final class LoadOptions {
     static final String DESCRIPTION =
             "Compare clusters instead of benchmarks. Two warm clusters take short turns under the same load."
                     + " The verdicts cover rate, p50, p99, processor time and allocation. The default margin is the profile's turns.margin, normally 10.";
+
+    private static final List<String> OF_BENCHMARKS = List.of(
+            "--benchmarks",
+            "--exclude",
+            "--list",
+            "--new-benchmarks",
+            "--save",
+            "--flames",
+            "--curve",
+            "--warmup-iterations",
+            "--iterations",
+            "--iteration-ms",
+            "--allow-identical",
+            "--old-jvm-arg",
+            "--new-jvm-arg");
 
     @Spec(Spec.Target.MIXEE)
     private CommandSpec spec;
@@ -35,23 +51,15 @@ final class LoadOptions {
     @Mixin
     private TopologyOptions topology;
 
+    /** Removes the options for benchmarks from a command that measures only clusters. */
+    static void removeBenchmarkOptions(final CommandSpec command) {
+        OF_BENCHMARKS.stream().map(command::findOption).filter(Objects::nonNull).forEach(command::remove);
+    }
+
     /** Rejects the options of the other kind of comparison. */
     void rejectOthers(final boolean isOn) {
         for (final String option : isOn
-                ? List.of(
-                        "--benchmarks",
-                        "--exclude",
-                        "--list",
-                        "--new-benchmarks",
-                        "--save",
-                        "--flames",
-                        "--curve",
-                        "--warmup-iterations",
-                        "--iterations",
-                        "--iteration-ms",
-                        "--allow-identical",
-                        "--old-jvm-arg",
-                        "--new-jvm-arg")
+                ? OF_BENCHMARKS
                 : List.of("--loads", "--profile-b", "--workload", "--clients", "--service", "--groups")) {
             if (spec.commandLine().getParseResult().hasMatchedOption(option)) {
                 throw new ParameterException(

@@ -81,7 +81,7 @@ public final class Main {
         Checks of a change:
           gate        all checks before a merge
           alloc       does the commit path allocate?
-          bisect      which commit made a benchmark slower?
+          bisect      which commit made a benchmark or a cluster slower?
           diff-flame  which code became slower?
           aa          how reliable are comparisons on this machine?
 
@@ -149,7 +149,7 @@ public final class Main {
             if (name.equals("gate")) {
                 CompareOptions.withoutSides(subcommand.getCommandSpec(), "--resume");
             }
-            if (name.matches("run|compare|aa|peers|tune|flame|doctor")) {
+            if (name.matches("run|compare|aa|bisect|peers|tune|flame|diff-flame|doctor")) {
                 subcommand.addMixin(PROCESSORS, new ProcessorOptions());
             }
             if (name.equals("peers")) {
@@ -194,7 +194,7 @@ public final class Main {
         }
     }
 
-    /** Lists the commands that a command line has. {@link ServiceBench} has only some of the first group. */
+    /** Lists the commands that a command line has. {@link ServiceBench} has only some of them. */
     private static String commands(final CommandLine command) {
         final Set<String> names = command.getSubcommands().keySet();
         return names.contains("peers")

@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.OptionSpec;
@@ -19,7 +18,8 @@ import picocli.CommandLine.Model.OptionSpec;
  * of the workload, and then a command of the suite. Profiles and results are in the folder {@code measurements}.
  */
 public final class ServiceBench {
-    private static final Set<String> COMMANDS = Set.of("run", "compare", "flame", "tune", "report", "history");
+    private static final List<String> COMMANDS =
+            List.of("run", "compare", "flame", "diff-flame", "bisect", "tune", "report", "history");
     private static final String PROFILE = "default";
 
     private ServiceBench() {}
@@ -28,8 +28,8 @@ public final class ServiceBench {
     public static void main(final String[] arguments) {
         Locale.setDefault(Locale.ROOT);
         if (arguments.length < 2 || arguments[0].startsWith("-") || arguments[1].startsWith("-")) {
-            System.err.println(
-                    "usage: ServiceBench STATE_MACHINE_CLASS WORKLOAD_CLASS [run|compare|flame|tune|report|history] [--help|OPTION...]");
+            System.err.println("usage: ServiceBench STATE_MACHINE_CLASS WORKLOAD_CLASS [" + String.join("|", COMMANDS)
+                    + "] [--help|OPTION...]");
             System.exit(List.of(arguments).contains("--help") ? 0 : Main.EXIT_USAGE);
         }
         final Path home =
@@ -54,10 +54,18 @@ public final class ServiceBench {
             }
         }
         final Map<String, String> defaults = Map.of("--service", service, "--workload", workload, "--profile", PROFILE);
-        for (final String name : List.of("run", "compare", "flame", "tune")) {
+        for (final String name : List.of("run", "compare", "flame", "diff-flame", "bisect", "tune")) {
             Objects.requireNonNull(command.getSubcommands().get(name))
                     .setDefaultValueProvider(argument ->
                             argument instanceof OptionSpec option ? defaults.get(option.longestName()) : null);
+        }
+        for (final String name : List.of("compare", "diff-flame", "bisect")) {
+            Objects.requireNonNull(command.getSubcommands().get(name))
+                    .addMixin(ServiceOptions.NAME, new ServiceOptions());
+        }
+        for (final String name : List.of("diff-flame", "bisect")) {
+            LoadOptions.removeBenchmarkOptions(
+                    Objects.requireNonNull(command.getSubcommands().get(name)).getCommandSpec());
         }
         return command;
     }

@@ -69,12 +69,6 @@ final class ServiceCompareCommand implements Callable<Integer> {
                     + " Its compare.minutes and turns.margin replace the defaults of --minutes and --margin.")
     private String profileName;
 
-    @Option(
-            names = "--build-arg",
-            paramLabel = "ARG",
-            description = "An option for Maven or Gradle in both builds, such as --build-arg=-Pfast. Repeatable.")
-    private List<String> buildArguments = new ArrayList<>();
-
     @Mixin
     private LoadOptions load;
 
@@ -94,7 +88,6 @@ final class ServiceCompareCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         final Path home = Path.of(System.getProperty("balsa.home", ""));
-        final Path project = Path.of("").toAbsolutePath();
         final String newRevision = readWords();
         final Profile profile = load.checked(profile(home));
         final Path data = Files.createDirectories(home.resolve("results").resolve("comparisons"));
@@ -103,11 +96,9 @@ final class ServiceCompareCommand implements Callable<Integer> {
                     .ofBaselines(options.save, options.baseline)
                     .call();
         }
-        final Recipe recipe = Recipe.ofProject(project, buildArguments, io.balsa.compare.Main.version())
-                .orElseThrow(() -> refusal("no Maven or Gradle project to build: folder=" + project
-                        + "; start the command in the folder of the project, or compare with --save and --baseline"));
+        final Recipe recipe = ServiceOptions.of(spec).orElseThrow().recipe();
         final ServiceComparison comparison = new ServiceComparison(home, profile, data, options);
-        final int code = comparison.ofCommits(project, recipe, options.base, newRevision);
+        final int code = comparison.ofCommits(recipe, options.base, newRevision);
         return ComparisonOutcome.worse(
                 code, comparison.ofBaselines(options.save, null).call());
     }

@@ -1,6 +1,7 @@
 package io.balsa.bench;
 
 import io.balsa.bench.cluster.ClusterSpec;
+import io.balsa.bench.compare.ClusterBuilds;
 import io.balsa.bench.compare.Harness;
 import io.balsa.bench.compare.LoadArm;
 import io.balsa.bench.compare.LoadComparison;
@@ -16,6 +17,7 @@ import io.balsa.compare.build.Recipe;
 import io.balsa.compare.comparison.ComparisonRecord;
 import io.balsa.compare.environment.Environment;
 import io.balsa.compare.environment.EnvironmentReader;
+import io.balsa.compare.fork.Arm;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -89,23 +91,67 @@ final class ServiceComparison {
     }
 
     /**
-     * Builds two revisions of a project, compares them, and returns the exit code.
+     * Builds two revisions of the project in the current folder, compares them, and returns the exit code.
      *
      * @param from the old revision; a branch stands for its merge base with the new one
      * @param to the new revision; {@link Commits#HERE} for the work tree
      */
-    int ofCommits(final Path project, final Recipe recipe, final String from, final String to)
-            throws IOException, InterruptedException {
-        final Commits.Base base = new Commits(project).base(from, to);
-        final ProjectBuilder builder = new ProjectBuilder(
-                        project, builds, results.resolve("trees"), recipe, System.out::println)
-                .withoutTrees();
-        // The new build comes first, because it may download snapshots that the old one must use, too.
-        final Build young = to.equals(Commits.HERE) ? builder.here(TEMPORARY + "-new") : builder.commit(to);
-        final LoadArm armB = arm("B", young, service.ofCommit(young, project, classPath(running)));
-        final Build old = from.equals(Commits.HERE) ? builder.here(TEMPORARY + "-old") : builder.commit(base);
-        final LoadArm armA = arm("A", old, service.ofCommit(old, project, classPath(running)));
-        return compare(Comparisons.words("ab", armA.build(), armB.build()), armA, armB, base.remarks());
+    int ofCommits(final Recipe recipe, final String from, final String to) throws IOException, InterruptedException {
+        final ClusterBuilds project = building(recipe);
+        final ClusterBuilds.Pair pair = project.pair(from, to);
+        return compare(
+                Comparisons.words("ab", pair.old().build(), pair.young().build()),
+                pair.old(),
+                pair.young(),
+                pair.remarks());
+    }
+
+    /** Returns the builds of the project in the current folder. */
+    ClusterBuilds building(final Recipe recipe) {
+        return new Project(Path.of("").toAbsolutePath(), recipe);
+    }
+
+    private final class Project implements ClusterBuilds {
+        private final Path root;
+        private final ProjectBuilder builder;
+
+        Project(final Path root, final Recipe recipe) {
+            this.root = root;
+            builder = new ProjectBuilder(root, builds, results.resolve("trees"), recipe, System.out::println)
+                    .withoutTrees();
+        }
+
+        @Override
+        public Commits commits() {
+            return new Commits(root);
+        }
+
+        @Override
+        public Environment environment() {
+            return environment;
+        }
+
+        @Override
+        public Arm build(final String name, final String revision) throws IOException, InterruptedException {
+            return (revision.equals(Commits.HERE) ? builder.here(TEMPORARY + "-" + name) : builder.commit(revision))
+                    .arm(name, List.of());
+        }
+
+        @Override
+        public Arm base(final String from, final String to, final List<String> remarks)
+                throws IOException, InterruptedException {
+            final Commits.Base base = commits().base(from, to);
+            remarks.addAll(base.remarks());
+            return from.equals(Commits.HERE)
+                    ? build("A", from)
+                    : builder.commit(base).arm("A", List.of());
+        }
+
+        @Override
+        public LoadArm cluster(final Arm arm) throws IOException {
+            final Build build = new Build(arm.jar(), arm.label(), arm.commit(), arm.dirty());
+            return arm(arm.name(), build, service.ofCommit(build, root, classPath(running)));
+        }
     }
 
     private int compare(final String words, final LoadArm armA, final LoadArm armB, final List<String> remarks)

@@ -6,6 +6,7 @@ import io.balsa.compare.comparison.AllocationChange;
 import io.balsa.compare.comparison.ComparisonDirectory;
 import io.balsa.compare.comparison.ComparisonRecord;
 import io.balsa.compare.verdict.Outcome;
+import io.balsa.testing.OnlyOnLinux;
 import io.balsa.testing.Thorough;
 import java.io.File;
 import java.io.IOException;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares a service with a branch as a user does: in a Maven project with a repository of its own. */
 class ServiceCompareCommandTest {
@@ -133,6 +135,40 @@ class ServiceCompareCommandTest {
         assertThat(more.bytesB() - more.bytesA()).isBetween(12.0, 20.0);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"bisect", "diff-flame"})
+    void shouldOfferOnlyTheOptionsForClusters(final String command) {
+        assertThat(ServiceBench.commandLine("buffers.Sum", "buffers.SumLoad")
+                        .getSubcommands()
+                        .get(command)
+                        .getCommandSpec()
+                        .optionsMap())
+                .containsKeys("--load", "--loads", "--build-arg")
+                .doesNotContainKeys("--benchmarks", "--iterations");
+    }
+
+    @Test
+    @Thorough
+    @OnlyOnLinux("the profiler")
+    void shouldNameTheCommitAndTheMethodThatSlowTheService() throws Exception {
+        createProject();
+        git("tag", "good");
+        plant("last = null;");
+        git("commit", "-am", "Forget");
+        plant("for (int i = 0; i < 100_000; i++) sum = 31 * sum + (sum >>> 7);");
+        git("commit", "-am", "Stir");
+        write("README.md", "Adds numbers.");
+        git("add", "README.md");
+        git("commit", "-m", "Describe");
+
+        assertThat(bench(Main.EXIT_REGRESSION, "bisect", "good", "--load"))
+                .contains("it does not have the slowdown", "has the same bytes")
+                .containsPattern("made it slower: \\w+ Stir");
+        assertThat(bench(0, "diff-flame", "good", "--seconds", "2"))
+                .containsPattern("leader under closed-256, cpu\\Rgained most.*\\R.* buffers.Sum.apply")
+                .contains("closed-256-leader-cpu-diff.html");
+    }
+
     /** The running program keeps the first classes of the service, so only a new build has what is planted. */
     private void createProject() throws Exception {
         write("pom.xml", POM.formatted(CLASS_PATH));
@@ -169,9 +205,9 @@ class ServiceCompareCommandTest {
         return Files.writeString(project.resolve(file), text);
     }
 
-    private ComparisonRecord regressed(final String... arguments) throws Exception {
-        final String output = run(
-                Main.EXIT_REGRESSION,
+    private String bench(final int exitCode, final String... arguments) throws Exception {
+        return run(
+                exitCode,
                 List.of(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED",
@@ -182,7 +218,10 @@ class ServiceCompareCommandTest {
                         "buffers.Sum",
                         "buffers.SumLoad"),
                 arguments);
-        assertThat(output).contains("start cluster old", "start cluster new");
+    }
+
+    private ComparisonRecord regressed(final String... arguments) throws Exception {
+        assertThat(bench(Main.EXIT_REGRESSION, arguments)).contains("start cluster old", "start cluster new");
         try (Stream<Path> all = Files.list(project.resolve("measurements/results/comparisons"))) {
             return ComparisonDirectory.open(all.filter(ComparisonDirectory::isComparison)
                             .max(Comparator.naturalOrder())

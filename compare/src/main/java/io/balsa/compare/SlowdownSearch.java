@@ -19,7 +19,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
-/** Finds the commit that made a benchmark slower, and prints each step. An object runs once. */
+/** Finds the commit that made a benchmark or a cluster slower, and prints each step. An object runs once. */
 public final class SlowdownSearch {
     private final Commits repository;
     private final Builder builder;
@@ -43,6 +43,12 @@ public final class SlowdownSearch {
         /** Returns how a commit compares with the revision at which the search starts. */
         ComparisonRecord compare(String start, String commit, double marginPercent)
                 throws IOException, InterruptedException;
+
+        /** Returns whether a commit has a slowdown that is already known. Only the verdict with its key is read. */
+        default ComparisonRecord compare(final String start, final String commit, final Slowdown seen)
+                throws IOException, InterruptedException {
+            return compare(start, commit, seen.marginPercent());
+        }
     }
 
     /** Creates a search. */
@@ -83,6 +89,7 @@ public final class SlowdownSearch {
             System.out.println(withoutSlowdown(whole, start, bad));
             return Standing.CANNOT_TELL;
         }
+        System.out.println("    the search follows " + seen.get().key());
         known.put(repository.content(builder.build(start)), Side.FAST);
         known.put(repository.content(builder.build(last)), Side.SLOW);
         final List<String> left = Bisection.run(commits, (commit, count) -> {
@@ -126,7 +133,7 @@ public final class SlowdownSearch {
                 return twins.get(0).getValue();
             }
             final List<Verdict> verdicts =
-                    tell(step.compare(start, commit, seen.marginPercent())).verdicts();
+                    tell(step.compare(start, commit, seen)).verdicts();
             final Side side = seen.sideOf(verdicts);
             if (side == Side.FAST || side == Side.SLOW) {
                 known.put(content, side);

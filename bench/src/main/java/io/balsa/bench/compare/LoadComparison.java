@@ -43,6 +43,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -69,6 +70,7 @@ public final class LoadComparison {
     private final Path comparisons;
     private final Path dataPlace;
     private final double seconds;
+    private BiPredicate<ComparisonRecord, List<ForkPairs>> ends = LoadComparison::isDecided;
 
     /**
      * Creates a comparison.
@@ -95,6 +97,12 @@ public final class LoadComparison {
         this.comparisons = comparisons;
         this.dataPlace = dataPlace;
         seconds = 60 * settings.seconds(BenchSetting.COMPARE_MINUTES);
+    }
+
+    /** Replaces {@link #isDecided} as the rule that ends this comparison before its time is over. Returns this object. */
+    public LoadComparison until(final BiPredicate<ComparisonRecord, List<ForkPairs>> rule) {
+        ends = rule;
+        return this;
     }
 
     /** Returns whether the settings name any load. */
@@ -150,7 +158,7 @@ public final class LoadComparison {
             final ComparisonDirectory directory,
             final Instant startedAt)
             throws IOException, InterruptedException {
-        final List<LoadSpec> loads = loads(armA, armB);
+        final List<LoadSpec> loads = loads(settings, armA, armB);
         final boolean isContinued = ComparisonDirectory.isComparison(directory.path());
         final Question question = Question.ofPercent(settings.number(BenchSetting.TURNS_MARGIN))
                 .atLook(isContinued ? directory.read().question().look() + 1 : 1);
@@ -202,7 +210,7 @@ public final class LoadComparison {
                 Starts.progress(pairs(directory), question).forEach(progress::result);
                 final ComparisonRecord soFar = Judgement.of(directory.read(), directory.readForks(), NoiseHistory.NONE);
                 soFar.allocations().forEach(change -> progress.result(describe(change)));
-                hasNext = rest.pairs() > 0 && !isDecided(soFar, pairs(directory));
+                hasNext = rest.pairs() > 0 && !ends.test(soFar, pairs(directory));
             }
             return judge(directory, turns);
         } catch (final IllegalStateException e) {
@@ -224,8 +232,8 @@ public final class LoadComparison {
         return new SideBySide.Found(directory, found);
     }
 
-    /** A comparison of a build with itself records noise, so it uses all its time. */
-    static boolean isDecided(final ComparisonRecord soFar, final List<ForkPairs> loads) {
+    /** Returns whether all verdicts are certain, or one regression is. A comparison of a build with itself records noise, so it uses all its time. */
+    public static boolean isDecided(final ComparisonRecord soFar, final List<ForkPairs> loads) {
         final boolean failsByAllocation = AllocationChange.fails(soFar.settings())
                 && soFar.allocations().stream().anyMatch(change -> change.outcome() == Outcome.REGRESSED);
         // The times may be certain while the allocation needs more pairs.
@@ -301,7 +309,8 @@ public final class LoadComparison {
         }
     }
 
-    private List<LoadSpec> loads(final LoadArm... arms) {
+    /** Returns one turn of each load that the settings name. */
+    public static List<LoadSpec> loads(final BenchSettings settings, final LoadArm... arms) {
         final double turnSeconds = Stream.of(arms)
                 .mapToDouble(arm -> TURN_DELAYS * arm.cluster().topology().quorumDelayMs() / 1e3)
                 .reduce(TURN_SECONDS, Math::max);

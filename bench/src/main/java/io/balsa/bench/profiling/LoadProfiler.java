@@ -13,20 +13,16 @@ import io.balsa.bench.probe.WarmupRecord;
 import io.balsa.bench.profile.Profile;
 import io.balsa.bench.run.WarmLoads;
 import io.balsa.compare.flames.ProfileEvent;
-import io.balsa.compare.flames.Profiler;
 import io.balsa.compare.platform.Progress;
 import io.balsa.compare.platform.Terminal;
 import io.balsa.compare.report.Format;
-import io.balsa.kv.tools.NodeProfile;
 import io.balsa.rig.machine.ProcessUse;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import one.profiler.AsyncProfilerLoader;
 import org.agrona.concurrent.SystemNanoClock;
 import org.jspecify.annotations.Nullable;
 
@@ -70,13 +66,8 @@ public final class LoadProfiler implements AutoCloseable {
             final List<ProfileEvent> events,
             final double laterSeconds)
             throws IOException, InterruptedException {
-        final List<String> arguments = new ArrayList<>(profile.nodes().jvmArguments());
-        arguments.addAll(Profiler.JVM_FLAGS);
-        final ProcessCluster cluster = ProcessCluster.create(
-                place,
-                logs,
-                ClusterSpec.of(profile)
-                        .withNodes(new NodeProfile(arguments, profile.nodes().nodeProperties())));
+        final ProcessCluster cluster =
+                ProcessCluster.create(place, logs, NodeRecorder.prepared(ClusterSpec.of(profile)));
         final Progress progress = new Progress(
                 System.out,
                 Terminal.isStandardOutput(),
@@ -117,33 +108,19 @@ public final class LoadProfiler implements AutoCloseable {
         @Override
         public SentLoad send(final LoadSpec load, final @Nullable Path hlog, final CompletableFuture<?> end)
                 throws IOException, InterruptedException {
-            final List<Integer> nodeIds = slices++ % EVERY == 0 ? profiledIds(leaderId()) : List.of();
-            final ProfileEvent event = events.get(slices / EVERY % events.size());
-            startProfilers(nodeIds, event);
+            if (slices++ % EVERY != 0) {
+                return sender.send(load, hlog, end);
+            }
+            final NodeRecorder recorder =
+                    new NodeRecorder(cluster, leaderId(), events.get(slices / EVERY % events.size()));
             final SentLoad sent = sender.send(load, hlog, end);
-            stopProfilers(nodeIds, event);
+            recorder.stop();
             return sent;
         }
 
         @Override
         public ProcessUse useWith(final BenchCluster nodes) {
             return sender.useWith(nodes);
-        }
-    }
-
-    private List<Integer> profiledIds(final int leaderId) {
-        return cluster.topology().nodes() == 1 ? List.of(leaderId) : List.of(leaderId, leaderId == 1 ? 2 : 1);
-    }
-
-    private void startProfilers(final List<Integer> nodeIds, final ProfileEvent event) throws IOException {
-        for (final int nodeId : nodeIds) {
-            Profiler.start(words -> runTool(nodeId, words), cluster.pid(nodeId), event, recordingOf(nodeId));
-        }
-    }
-
-    private void stopProfilers(final List<Integer> nodeIds, final ProfileEvent event) throws IOException {
-        for (final int nodeId : nodeIds) {
-            Profiler.stop(words -> runTool(nodeId, words), cluster.pid(nodeId), event);
         }
     }
 
@@ -177,37 +154,9 @@ public final class LoadProfiler implements AutoCloseable {
 
     private List<NodeSamples> recordOnce(final ProfileEvent event, final double seconds, final Path directory)
             throws IOException, InterruptedException {
-        final int leaderId = leaderId();
-        final List<Integer> nodeIds = profiledIds(leaderId);
-        startProfilers(nodeIds, event);
-        final ProcessUse before = cluster.use();
+        final NodeRecorder recorder = new NodeRecorder(cluster, leaderId(), event);
         final CommitTimes commits = load(new LoadSpec("profiled", outstanding, null, 0, seconds));
-        final Double compilerShare = cluster.use().since(before).compilerShare();
-        stopProfilers(nodeIds, event);
-        final List<NodeSamples> nodes = new ArrayList<>();
-        for (final int nodeId : nodeIds) {
-            final String role = nodeId == leaderId ? "leader" : "follower";
-            final Path recording = directory.resolve(role + "-" + event.word() + ".jfr");
-            cluster.machine(nodeId).fetch(recordingOf(nodeId), recording);
-            nodes.add(new NodeSamples(
-                    role,
-                    nodeId,
-                    event,
-                    recording,
-                    commits,
-                    cluster.machine(nodeId).clockAheadNs(),
-                    compilerShare));
-        }
-        final int leaderAfterwards = leaderId();
-        if (leaderAfterwards != leaderId) {
-            throw new IOException("the leader changed during the profiling: before=" + leaderId + ", after="
-                    + leaderAfterwards + "; try again on a quieter machine");
-        }
-        return nodes;
-    }
-
-    private String recordingOf(final int nodeId) {
-        return cluster.machine(nodeId).folder() + "/node-" + nodeId + ".jfr";
+        return recorder.finish(leaderId(), commits, directory);
     }
 
     /** Returns the times of the commands; null if other machines sent them. */
@@ -233,19 +182,5 @@ public final class LoadProfiler implements AutoCloseable {
         watch.close();
         sender.close();
         cluster.close();
-    }
-
-    private void runTool(final int nodeId, final List<String> arguments) throws IOException {
-        cluster.machine(nodeId).runTool(Tool.class.getName(), arguments);
-    }
-
-    /** The command line of async-profiler. */
-    public static final class Tool {
-        private Tool() {}
-
-        /** Unlike the main method of the library, this one never exits the JVM. */
-        public static void main(final String[] arguments) throws IOException {
-            AsyncProfilerLoader.executeProfiler(arguments);
-        }
     }
 }

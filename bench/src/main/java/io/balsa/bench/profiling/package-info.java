@@ -6,6 +6,7 @@
  *   {@link io.balsa.bench.profiling.LoadProfiler}        nodes under load          -&gt;  {@link io.balsa.bench.profiling.NodeSamples}
  *     {@link io.balsa.bench.profiling.CommitTimes}       send and answer times of each commit; finds the slowest
  *     {@link io.balsa.compare.flames.Recording}         samples of certain times  -&gt;  Stacks
+ *   {@link io.balsa.bench.profiling.ClusterProfiler}     two builds, in turns      -&gt;  Stacks of each
  *   {@link io.balsa.compare.flames.FlamePage}           Stacks                    -&gt;  page
  *
  *   results/flames/20261125T140000Z-6e05f6e/

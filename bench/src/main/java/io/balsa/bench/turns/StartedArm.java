@@ -108,6 +108,11 @@ public final class StartedArm implements TurnEngine.Participant {
         return cluster;
     }
 
+    /** Waits for a leader, and returns it. On hosts, that is the leader of the first group. */
+    public int leaderId() {
+        return watch.awaitLeader(LEADER_TIMEOUT).getFirst().leaderId();
+    }
+
     /** Returns the JVM of the client. */
     public Environment.Jvm jvm() {
         return client.jvm();

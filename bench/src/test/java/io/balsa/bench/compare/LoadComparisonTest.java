@@ -6,12 +6,26 @@ import io.balsa.compare.comparison.AllocationChange;
 import io.balsa.compare.comparison.SampleStarts;
 import io.balsa.compare.fork.ForkRecord;
 import io.balsa.compare.verdict.ForkPairs;
+import io.balsa.compare.verdict.Question;
+import io.balsa.compare.verdict.Starts;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class LoadComparisonTest {
+    /** The margin of p99 is five times as wide, so this slowdown lies on it. */
+    @Test
+    void shouldStayOpenForTheFigureOfASearchWhenOnlyOthersAreCertain() {
+        final List<ForkPairs> loads = ForkPairs.of(SampleStarts.pairs(4, 1.5, (_, _) -> 0, (_, _) -> 0), "A", "B");
+        final Question asked = Question.ofPercent(10);
+
+        assertThat(Starts.isCertain(loads, asked)).isTrue();
+        assertThat(Starts.isCertain(loads, asked, key -> key.endsWith("p50"))).isTrue();
+        assertThat(Starts.isCertain(loads, asked, key -> key.endsWith("p99"))).isFalse();
+    }
+
     /** A slowdown of 1.5 lies on the margin, so the times stay uncertain. */
     @ParameterizedTest
     @CsvSource({

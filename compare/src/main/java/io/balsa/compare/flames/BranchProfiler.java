@@ -85,48 +85,7 @@ public final class BranchProfiler {
         }
         final List<String> made = new ArrayList<>(warnings.apply(stacksA, stacksB));
         made.add(String.format(Locale.ROOT, "%s of %.1f s each", count, plan.iterations() * plan.iterationMs() / 1e3));
-        final String name = BenchmarkProfiler.fileName(plan) + "-" + event.word();
-        final List<Path> pages = new ArrayList<>();
-        pages.add(DiffPage.write(
-                directory.resolve(name + "-diff.html"),
-                head(
-                        plan,
-                        armB.label() + " against " + armA.label(),
-                        describe(armA) + " and " + describe(armB),
-                        event,
-                        made),
-                event,
-                describe(armA),
-                stacksA,
-                describe(armB),
-                stacksB));
-        pages.add(FlamePage.write(
-                directory.resolve(name + "-A.html"),
-                stacksA,
-                head(plan, armA.label(), describe(armA), event, made),
-                event));
-        pages.add(FlamePage.write(
-                directory.resolve(name + "-B.html"),
-                stacksB,
-                head(plan, armB.label(), describe(armB), event, made),
-                event));
-        return pages;
-    }
-
-    private PageHead head(
-            final ForkPlan plan,
-            final String what,
-            final String commits,
-            final ProfileEvent event,
-            final List<String> made) {
-        return PageHead.of(plan.key() + ": " + what, environment, commits, event, made);
-    }
-
-    /** Describes an arm as text: its commit, its label, and a note if it was built with uncommitted changes. */
-    private static String describe(final Arm arm) {
-        if (arm.commit().equals(Environment.UNKNOWN)) {
-            return arm.label();
-        }
-        return arm.commit7() + " (" + arm.label() + (arm.dirty() ? ", with local changes)" : ")");
+        return new BranchPages(environment, directory, armA, armB)
+                .write(BenchmarkProfiler.fileName(plan), plan.key(), event, stacksA, stacksB, made);
     }
 }

@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.commons.statistics.descriptive.Variance;
@@ -140,11 +141,17 @@ public final class Starts {
 
     /** Returns whether the {@link StoppingRule} ends a comparison before its time is over: one figure is slower, or none is. */
     public static boolean isCertain(final List<ForkPairs> loads, final Question asked) {
+        return isCertain(loads, asked, key -> true);
+    }
 
+    /** Like {@link #isCertain(List, Question)}, but only the verdicts with some keys count. */
+    public static boolean isCertain(final List<ForkPairs> loads, final Question asked, final Predicate<String> counts) {
         return loads.stream()
                         .allMatch(
                                 pairs -> StoppingRule.STARTS.isDue(pairs.armA().size()))
-                && StoppingRule.ends(checked(loads, asked));
+                && StoppingRule.ends(checked(loads, asked).stream()
+                        .filter(verdict -> counts.test(verdict.key()))
+                        .toList());
     }
 
     private static Verdict judge(

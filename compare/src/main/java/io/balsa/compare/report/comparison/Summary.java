@@ -162,7 +162,8 @@ public record Summary(
                     .commit()
                     .equals(record.armB().environment().commit());
             next.add("Find the cause of the slowdown: compare flame graphs of both builds"
-                    + (areCommits ? ", or bisect the commits between them." : "."));
+                    + (areCommits ? ", or bisect the commits between them." : ".")
+                    + (comparison.hasClusters() ? " For clusters, give --load to diff-flame or bisect." : ""));
         }
         if (allocations(record, Outcome.REGRESSED).findAny().isPresent()) {
             next.add("Find the code that allocates: look at an allocation profile of the new build.");
