@@ -28,6 +28,7 @@ import picocli.CommandLine.Command;
             DiffFlameCommand.class,
             DoctorCommand.class,
             ElectionsCommand.class,
+            FastestCommand.class,
             FlameCommand.class,
             GateCommand.class,
             HistoryCommand.class,
@@ -83,6 +84,7 @@ public final class Main {
           alloc       does the commit path allocate?
           bisect      which commit made a benchmark or a cluster slower?
           diff-flame  which code became slower?
+          fastest     is this build as fast as the fastest commit so far?
           aa          how reliable are comparisons on this machine?
 
         Studies:

@@ -43,6 +43,8 @@ class CompareCommandTest {
                 "diff-flame a b LogAppend --load|--load takes no benchmarks",
                 "diff-flame a --load --loads=|no load to compare",
                 "diff-flame a --load --seconds 0|--seconds must be above 0",
+                "fastest --minutes 0|--minutes: ",
+                "fastest --margin 50|Unknown option",
                 "aa --load --loads=closed-0|closed-256,open-5000",
                 "aa --load --loads=open-5,|closed-256,open-5000",
                 "aa --load --loads=|no load to compare"
