@@ -21,7 +21,7 @@ import org.agrona.collections.Long2ObjectHashMap;
  * hand-overs between threads, as it does for an application.
  */
 final class HostsClient implements LoadClient, ReplyHandler {
-    private static final long SURVEY_PAUSE_NS = 20_000_000;
+    private static final long SURVEY_PAUSE_NS = 100_000_000;
 
     private final HostAdmin admin;
     private final GroupClient client;
