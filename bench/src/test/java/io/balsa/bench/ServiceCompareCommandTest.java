@@ -17,9 +17,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -150,6 +152,7 @@ class ServiceCompareCommandTest {
     @Test
     @Thorough
     @OnlyOnLinux("the profiler")
+    @Timeout(value = 10, unit = TimeUnit.MINUTES)
     void shouldNameTheCommitAndTheMethodThatSlowTheService() throws Exception {
         createProject();
         git("tag", "good");

@@ -55,7 +55,7 @@ class EventLoadTest {
         for (final LoadSpec load : List.of(closed, open)) {
             final SentLoad result = sent.get(load.equals(closed) ? 0 : 1);
             assertThat(result.failure()).isNull();
-            assertThat(result.outcomes().receivedEvents()).isEqualTo(2 * subscribers * result.completed());
+            assertThat(result.outcomes().receivedEvents()).isEqualTo(2L * subscribers * result.completed());
             assertThat(result.outcomes().missedEvents()).isZero();
             assertThat(result.latencies(LatencyTrack.kindTag(load.name(), WorkloadPort.EVENTS))
                             .getTotalCount())
