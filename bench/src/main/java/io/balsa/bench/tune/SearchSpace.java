@@ -26,6 +26,7 @@ public final class SearchSpace {
     private static final int CORES_TO_SPIN = 2 * Topology.DEFAULT.nodes() + 2;
 
     private static final Properties DEFAULTS = NodeProfile.ofDefaults().effectiveProperties();
+    private static final String THREADING = "threading.mode";
     private static final String COLLECTOR = "-XX:[+-]Use\\w+GC";
     private static final String HUGE_PAGES = "-XX:[+-]UseTransparentHugePages";
 
@@ -45,7 +46,7 @@ public final class SearchSpace {
      */
     public static SearchSpace of(final NodeProfile base, final int cores) {
         final SearchSpace space = new SearchSpace(base);
-        space.values("thread that syncs", List.of("threading.mode"), "SHARED_INLINE_SYNC", "SHARED");
+        space.values("thread that syncs", List.of(THREADING), "SHARED_INLINE_SYNC", "SHARED");
         space.values("requests and entries per duty cycle", List.of("ingress.batch", "apply.batch"), "128", "8192");
         space.values("messages in flight to a follower", List.of("inflight.max"), "16", "64");
         space.values("maximum bytes of entries in a message", List.of("append.max.bytes"), "64k", "1m");
@@ -67,6 +68,13 @@ public final class SearchSpace {
                 "-XX:+UseZGC",
                 "-XX:+UseSerialGC");
         space.flag("huge pages", "pages of the heap", HUGE_PAGES, "off", "-XX:+UseTransparentHugePages");
+        return space;
+    }
+
+    /** Returns the factors that apply to hosts with groups. A host refuses to sync within its duty cycle. */
+    SearchSpace forHosts() {
+        final SearchSpace space = new SearchSpace(base);
+        factors.stream().filter(factor -> !factor.name().equals(THREADING)).forEach(space.factors::add);
         return space;
     }
 

@@ -94,8 +94,9 @@ public final class TuneRun {
         final Profile from = request.from();
         final Topology topology = Topology.of(from.settings());
         // The search space counts the cores for three nodes. Each further node needs two of them.
-        final SearchSpace all =
+        final SearchSpace ofNodes =
                 SearchSpace.of(from.nodes(), environment.cores() - 2 * (topology.nodes() - Topology.DEFAULT.nodes()));
+        final SearchSpace all = from.settings().integer(BenchSetting.CLUSTER_GROUPS) > 0 ? ofNodes.forHosts() : ofNodes;
         final double seconds = SECONDS_PER_MINUTE * request.minutes();
         try (ClusterArena arena = new ClusterArena(all, from, files, dataPlace, progress, seconds)) {
             progress.phase("warm up with all settings to try, and measure the throughput of " + from.name(), 0);

@@ -137,6 +137,16 @@ class SearchSpaceTest {
     }
 
     @Test
+    void shouldLeaveOutOnlyTheThreadThatSyncsWhenHostsAreTuned() {
+        final SearchSpace all = SearchSpace.of(profile(List.of()), 2);
+
+        assertThat(all.forHosts().factors())
+                .extracting(Factor::name)
+                .hasSize(all.size() - 1)
+                .doesNotContain("threading.mode");
+    }
+
+    @Test
     void shouldWarmEachLevel() {
         final SearchSpace space = TuneScope.settingsOf(SearchSpace.of(profile(List.of()), 2), 20);
 
