@@ -21,8 +21,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * After a restart, a leader cannot commit an entry of its term because the disk of the other node is full. So it cannot confirm queries. They
- * must not wait forever, because later requests wait behind them.
+ * After an election, a leader cannot commit an entry of its term because the disk of the other node is full. So it cannot confirm queries. They
+ * must not wait forever, because later requests wait behind them. The node that gets the queries is not restarted, because it would then
+ * have to catch up before it may answer a local query.
  */
 @Thorough
 class UnconfirmedReadsTest {
@@ -42,7 +43,8 @@ class UnconfirmedReadsTest {
     @Test
     void shouldAnswerLocalQueriesWhenTheLeaderCannotConfirmTheOthers() {
         try (LocalCluster cluster = cluster()) {
-            final int leaderId = restartWithEntriesThatOneNodeCannotStore(cluster);
+            final int leaderId = appendEntriesThatOneNodeCannotStore(cluster);
+            electAgain(cluster, leaderId, 3 - leaderId);
 
             assertThatOnlyLocalQueriesAreAnswered(cluster, leaderId);
         }
@@ -51,9 +53,10 @@ class UnconfirmedReadsTest {
     @Test
     void shouldAnswerLocalQueriesOnAFollowerWhenTheLeaderCannotConfirmTheOthers() {
         try (LocalCluster cluster = cluster()) {
-            final int followerId = 3 - restartWithEntriesThatOneNodeCannotStore(cluster);
+            final int leaderId = appendEntriesThatOneNodeCannotStore(cluster);
+            electAgain(cluster, leaderId, leaderId);
 
-            assertThatOnlyLocalQueriesAreAnswered(cluster, followerId);
+            assertThatOnlyLocalQueriesAreAnswered(cluster, 3 - leaderId);
         }
     }
 
@@ -70,7 +73,7 @@ class UnconfirmedReadsTest {
     }
 
     /** Returns the id of the leader, which has entries that the other node lacks. */
-    private int restartWithEntriesThatOneNodeCannotStore(final LocalCluster cluster) {
+    private int appendEntriesThatOneNodeCannotStore(final LocalCluster cluster) {
         final int leaderId;
         try (NumberClient client = new NumberClient(cluster.clientAddresses())) {
             Spin.until(() -> cluster.doWork() + client.step(10, 10) >= 0 && client.endedCount() == 10);
@@ -85,12 +88,18 @@ class UnconfirmedReadsTest {
                 return stuckCycles[0] > 1_000;
             });
         }
-        List.of(1, 2).forEach(cluster::stop);
-        List.of(1, 2).forEach(cluster::start);
+        return leaderId;
+    }
+
+    private static void electAgain(final LocalCluster cluster, final int leaderId, final int restartedId) {
+        cluster.stop(restartedId);
+        Spin.until(() -> cluster.doWork() >= 0 && cluster.node(3 - restartedId).status().leaderId() == 0);
+        cluster.start(restartedId);
         Spin.until(() -> cluster.doWork() >= 0
                 && cluster.node(1).status().leaderId() == leaderId
                 && cluster.node(2).status().leaderId() == leaderId);
-        return leaderId;
+        final Raft leader = cluster.node(leaderId).replica().raft();
+        assertThat(leader.commitIndex()).isLessThan(leader.lastIndex());
     }
 
     private void assertThatOnlyLocalQueriesAreAnswered(final LocalCluster cluster, final int nodeId) {
