@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertAll;
 
 import io.balsa.client.GroupClient;
+import io.balsa.node.lifecycle.IdClaims;
 import io.balsa.statemachine.StateMemory;
 import io.balsa.testing.ChildJvm;
 import io.balsa.testing.Spin;
@@ -44,7 +45,7 @@ class ReplicaFootprintTest {
         assertThat(child.waitFor()).isZero();
     }
 
-    public static void main(final String[] args) throws JMException {
+    public static void main(final String[] args) {
         final Path root = Path.of(args[0]);
         try (TestHosts hosts =
                 new TestHosts(root, HOSTS, (hostId, groupId) -> new StatelessMachine(), config -> config)) {
@@ -67,6 +68,8 @@ class ReplicaFootprintTest {
     private static void create(final TestHosts hosts, final int firstId) {
         hosts.create(IntStream.range(firstId, firstId + GROUPS), 1, 2, 3);
         IntStream.range(firstId, firstId + GROUPS).forEach(hosts::leader);
+        // The hosts drop the claims of the new ids within a second.
+        Spin.poll(() -> !bytesByClass().containsKey(IdClaims.class.getName() + "$Claim"));
     }
 
     /**
@@ -101,16 +104,23 @@ class ReplicaFootprintTest {
         assertThat(sum).as("bytes per replica; the output lists the classes").isBetween(1024L, mostBytes);
     }
 
-    private static Map<String, Long> bytesByClass() throws JMException {
-        final Object histogram = ManagementFactory.getPlatformMBeanServer()
-                .invoke(
-                        new ObjectName("com.sun.management:type=DiagnosticCommand"),
-                        "gcClassHistogram",
-                        new Object[] {null},
-                        new String[] {String[].class.getName()});
+    private static Object histogram() {
+        try {
+            return ManagementFactory.getPlatformMBeanServer()
+                    .invoke(
+                            new ObjectName("com.sun.management:type=DiagnosticCommand"),
+                            "gcClassHistogram",
+                            new Object[] {null},
+                            new String[] {String[].class.getName()});
+        } catch (final JMException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    private static Map<String, Long> bytesByClass() {
         final Map<String, Long> bytes = new HashMap<>();
         Pattern.compile("\\d+: +\\d+ +(\\d+) +(\\S+)")
-                .matcher(histogram.toString())
+                .matcher(histogram().toString())
                 .results()
                 .forEach(row -> bytes.merge(
                         row.group(2).replaceAll(".*Lambda.*", "lambdas"), Long.parseLong(row.group(1)), Long::sum));

@@ -7,7 +7,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 /** Small pages of numbers outside the heap. The pool grows to the largest need, and then reuses its pages. Threading: one owner. */
 final class PagePool {
-    static final int PAGE_SLOTS = 32;
+    static final int PAGE_SLOTS = 16;
 
     private static final int PAGE_BYTES = PAGE_SLOTS * Long.BYTES;
     private static final int SLAB_PAGES = 512;

@@ -190,6 +190,7 @@ final class GroupStarts {
             final @Nullable NewGroup split) {
         group.loop.events().enter(group.id);
         final NodeRecovery recovery = NodeRecovery.open(host.replicaConfig(), storage, folder.snapshots());
+        recovery.share(group.firstMembers());
         if (split != null) {
             recovery.startAsNew(folder.state());
         } else if (folder.state() != null) {

@@ -40,6 +40,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class ExceptionComparison implements ExceptionCountHandler {
     private static final long NO_ANSWER = -2;
+    private static final int[] NO_IDS = {};
+    private static final Peer[] NO_PEERS = {};
 
     /** The number of exceptions that a node had in a range of entries. */
     private record Question(long firstIndex, long lastIndex, long count) {}
@@ -72,7 +74,10 @@ final class ExceptionComparison implements ExceptionCountHandler {
     private final Origins origins;
     private final ApplyAgent apply;
     private final Quarantine quarantine;
-    private Peer[] peers = {};
+    /** The peers that have ever connected. Most replicas never hear of an exception, and so need no {@link #peers}. */
+    private int[] peerIds = NO_IDS;
+
+    private Peer[] peers = NO_PEERS;
     private @Nullable PeerPublisher publisher;
     private LongPredicate hasMissedSplit = index -> false;
 
@@ -114,6 +119,7 @@ final class ExceptionComparison implements ExceptionCountHandler {
 
     /** Records that the command at an index has split the state of a peer. */
     void onPeerSplit(final int peerId, final long index) {
+        addPeers();
         final Peer peer = peer(peerId);
         if (peer != null && origins.isSame(peerId)) {
             peer.splitIndex = index;
@@ -221,6 +227,7 @@ final class ExceptionComparison implements ExceptionCountHandler {
     }
 
     private void begin(final ThrownExceptions own) {
+        addPeers();
         if (!isAboutTheDoubt(own, question)) {
             waitedTicks = 0;
         }
@@ -348,16 +355,32 @@ final class ExceptionComparison implements ExceptionCountHandler {
     @Override
     public void onPeerConnected(final int peerId) {
         int slot = 0;
-        while (slot < peers.length && peers[slot].nodeId != peerId) {
+        while (slot < peerIds.length && peerIds[slot] != peerId) {
             slot++;
         }
-        peers = Arrays.copyOf(peers, Math.max(peers.length, slot + 1));
-        peers[slot] = new Peer(peerId);
+        peerIds = Arrays.copyOf(peerIds, Math.max(peerIds.length, slot + 1));
+        peerIds[slot] = peerId;
+        if (slot < peers.length) {
+            peers[slot] = new Peer(peerId);
+        } else if (question != null) {
+            addPeers();
+        }
+    }
+
+    private void addPeers() {
+        final int known = peers.length;
+        if (known < peerIds.length) {
+            peers = Arrays.copyOf(peers, peerIds.length);
+            for (int slot = known; slot < peers.length; slot++) {
+                peers[slot] = new Peer(peerIds[slot]);
+            }
+        }
     }
 
     @Override
     public void onExceptionCount(
             final int from, final boolean isQuestion, final long firstIndex, final long lastIndex, final long count) {
+        addPeers();
         final Peer peer = peer(from);
         if (peer == null || !origins.isSame(from)) {
             return;

@@ -84,6 +84,11 @@ public final class NodeRecovery {
         return new NodeRecovery(config, storage, snapshots);
     }
 
+    /** Uses this object as the membership if it is equal, which saves a host some memory for each replica. */
+    public void share(final Membership known) {
+        membership = known.equals(membership) ? known : membership;
+    }
+
     /**
      * Returns the cluster id and node id of the data directory, and the random number that distinguishes this directory from other
      * directories with the same ids.

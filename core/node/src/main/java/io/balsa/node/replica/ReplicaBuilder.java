@@ -137,7 +137,8 @@ public final class ReplicaBuilder {
         recovery.forEachMembershipEntry(raft::onMembershipEntry);
         origin.onCommit(raft.commitIndex());
         origin.writeWith(log::writeMark);
-        log.onReadable(schedule::wakeUp);
+        final Runnable wakeUp = schedule::wakeUp;
+        log.onReadable(wakeUp);
         local = new LocalReplica(raft, log, origin, recovery.snapshots(), apply);
 
         peerOrigins = new PeerOrigins(nodeId, raft.origins(), origin, agenda.marker(Topic.ORIGIN));
@@ -158,7 +159,6 @@ public final class ReplicaBuilder {
         final Runnable onMembership = onMembership(witnessRule, zones, agenda);
         starting.memberships.connect(raft, adminRequests, onMembership);
 
-        final Runnable wakeUp = schedule::wakeUp;
         apply.wakeWith(wakeUp);
         recovery.replay(apply, raft.status());
         snapshots = new SnapshotWork(host.snapshots(), host.addresses()::nodeIds, local, host.replies(), wakeUp);
@@ -192,7 +192,7 @@ public final class ReplicaBuilder {
                 seat.status(),
                 log,
                 host.addresses(),
-                new PeerFacts(
+                () -> new PeerFacts(
                         peers::isConnected,
                         peerId -> peers.isTooOld(peerId, agent.commandVersion()),
                         peers::askApplied,
@@ -251,10 +251,11 @@ public final class ReplicaBuilder {
                 new ChangeRequests(config.nodeId(), raft, handOver, adminRequests, host.replies());
         final FollowerLag followers =
                 new FollowerLag(raft, reports, features, apply, config.timing().tickNs());
-        final boolean hasEvents = starting.machine instanceof SessionStateMachine;
-        final EventFlow events = new EventFlow(raft, log, apply, features, hasEvents, config.peerVersions());
+        final EventFlow events = starting.machine instanceof SessionStateMachine
+                ? new EventFlow(raft, log, apply, features, config.peerVersions())
+                : null;
         final CommandGate gate = new CommandGate(raft, apply, followers, events, agenda);
-        if (hasEvents) {
+        if (events != null) {
             agenda.add(Topic.EVENTS, events);
         }
         agenda.add(Topic.FOLLOWERS, followers);

@@ -11,7 +11,8 @@ import io.balsa.node.replica.leadership.HandOver;
 import io.balsa.node.replica.turn.Schedule;
 import io.balsa.node.settings.ReplicaConfig;
 import io.balsa.node.status.PublishedStatus;
-import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -48,7 +49,7 @@ public final class AdminRequests {
 
     private final Queue<Request> requests = new ConcurrentLinkedQueue<>();
     /** Leadership transfers in progress, in the order in which the consensus core will end them. */
-    private final ArrayDeque<Transfer> transfers = new ArrayDeque<>(0);
+    private final List<Transfer> transfers = new ArrayList<>();
 
     private volatile boolean closed;
 
@@ -59,7 +60,7 @@ public final class AdminRequests {
             final PublishedStatus status,
             final LogStore log,
             final Addresses addresses,
-            final PeerFacts peers,
+            final Supplier<PeerFacts> peers,
             final WitnessRule witnessRule,
             final Schedule schedule) {
         this.schedule = schedule;
@@ -69,7 +70,7 @@ public final class AdminRequests {
         this.status = status;
         this.config = config;
         this.addresses = addresses;
-        newMemberships = () -> new MembershipRequests(config, handOver, log, peers, witnessRule);
+        newMemberships = () -> new MembershipRequests(config, handOver, log, peers.get(), witnessRule);
     }
 
     private MembershipRequests memberships() {
@@ -235,8 +236,8 @@ public final class AdminRequests {
      */
     public void onTransferEnded(final int targetId, final TransferResult result) {
         status.update(raft);
-        while (!transfers.isEmpty() && transfers.element().targetId() == targetId) {
-            final Transfer transfer = transfers.remove();
+        while (!transfers.isEmpty() && transfers.getFirst().targetId() == targetId) {
+            final Transfer transfer = transfers.removeFirst();
             if (result == TransferResult.SUCCEEDED) {
                 transfer.done().complete(null);
             } else {
@@ -264,7 +265,7 @@ public final class AdminRequests {
             memberships.close();
         }
         while (!transfers.isEmpty()) {
-            fail(transfers.remove(), "the node has stopped");
+            fail(transfers.removeFirst(), "the node has stopped");
         }
     }
 

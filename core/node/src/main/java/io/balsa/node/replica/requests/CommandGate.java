@@ -25,7 +25,9 @@ public final class CommandGate implements Part {
     private final Raft raft;
     private final ApplyAgent apply;
     private final FollowerLag followers;
-    private final EventFlow events;
+    /** Null if the state machine cannot send events. */
+    private final @Nullable EventFlow events;
+
     private final Agenda agenda;
     /** Why a request waits or was deferred in this turn. */
     private @Nullable WaitReason reason;
@@ -45,7 +47,7 @@ public final class CommandGate implements Part {
             final Raft raft,
             final ApplyAgent apply,
             final FollowerLag followers,
-            final EventFlow events,
+            final @Nullable EventFlow events,
             final Agenda agenda) {
         this.events = events;
         this.raft = raft;
@@ -66,8 +68,10 @@ public final class CommandGate implements Part {
         earlierReason = reason;
         reason = null;
         turnNs = nowNs;
-        events.onRingBlocked(heldNs >= Decision.PATIENCE_NS && !awaitsSubscribers);
-        events.look(nowNs);
+        if (events != null) {
+            events.onRingBlocked(heldNs >= Decision.PATIENCE_NS && !awaitsSubscribers);
+            events.look(nowNs);
+        }
         final OwnedState state = awaitsSubscribers ? apply.tryState() : null;
         if (state != null) {
             updateSubscribers(state);
@@ -80,7 +84,7 @@ public final class CommandGate implements Part {
     /** Returns whether timers must wait, because their events could find no room. */
     boolean holdsTimers() {
         final OwnedState state = apply.tryState();
-        return state != null && events.mustWait(state);
+        return state != null && events != null && events.mustWait(state);
     }
 
     /** Returns the time of this turn. */
@@ -90,7 +94,7 @@ public final class CommandGate implements Part {
 
     /** Notes whether subscribers are too far behind. {@link #whyWait} and {@link #decide} use the result. */
     void updateSubscribers(final OwnedState state) {
-        awaitsSubscribers = events.mustWait(state);
+        awaitsSubscribers = events != null && events.mustWait(state);
     }
 
     /** Returns why the next command of a session must stay out of the log, or null. */

@@ -24,7 +24,6 @@ public final class EventFlow implements Part {
     private final LogStore log;
     private final ApplyAgent apply;
     private final Features features;
-    private final boolean isUsed;
     private final boolean mayBegin;
 
     /** The term in which this replica has led at its last look, or 0. */
@@ -37,23 +36,18 @@ public final class EventFlow implements Part {
     private boolean isTickDue;
     private boolean needsTicks;
 
-    /**
-     * @param isUsed whether the state machine can send events
-     * @param ownVersions what this node may use, even if it has no peers
-     */
+    /** @param ownVersions what this node may use, even if it has no peers */
     public EventFlow(
             final Raft raft,
             final LogStore log,
             final ApplyAgent apply,
             final Features features,
-            final boolean isUsed,
             final ProtocolVersions ownVersions) {
         mayBegin = ownVersions.contain(ProtocolVersions.EVENT_RELEASES);
         this.raft = raft;
         this.log = log;
         this.apply = apply;
         this.features = features;
-        this.isUsed = isUsed;
     }
 
     /** Returns whether the next command or timer must wait for subscribers. */
@@ -142,6 +136,6 @@ public final class EventFlow implements Part {
     /** Any applied entry may send events. */
     @Override
     public boolean watchesCore() {
-        return isUsed && (raft.isLeader() || ledTerm != 0);
+        return raft.isLeader() || ledTerm != 0;
     }
 }
