@@ -352,12 +352,8 @@
       </resource>
       <!-- Every jar contains the licence. -->
       <resource>
-        <directory>${project.home}</directory>
+        <directory>${project.build.directory}/licence</directory>
         <targetPath>META-INF</targetPath>
-        <includes>
-          <include>LICENSE</include>
-          <include>NOTICE</include>
-        </includes>
       </resource>
     </resources>
     <pluginManagement>
@@ -371,6 +367,28 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-resources-plugin</artifactId>
           <version>3.5.0</version>
+          <executions>
+            <!-- The root cannot be a folder of resources: the source plugin would walk through it while other modules are being built. -->
+            <execution>
+              <id>licence</id>
+              <phase>generate-resources</phase>
+              <goals>
+                <goal>copy-resources</goal>
+              </goals>
+              <configuration>
+                <outputDirectory>${project.build.directory}/licence</outputDirectory>
+                <resources>
+                  <resource>
+                    <directory>${project.home}</directory>
+                    <includes>
+                      <include>LICENSE</include>
+                      <include>NOTICE</include>
+                    </includes>
+                  </resource>
+                </resources>
+              </configuration>
+            </execution>
+          </executions>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>

@@ -93,7 +93,8 @@ class UnconfirmedReadsTest {
 
     private static void electAgain(final LocalCluster cluster, final int leaderId, final int restartedId) {
         cluster.stop(restartedId);
-        Spin.until(() -> cluster.doWork() >= 0 && cluster.node(3 - restartedId).status().leaderId() == 0);
+        Spin.until(() ->
+                cluster.doWork() >= 0 && cluster.node(3 - restartedId).status().leaderId() == 0);
         cluster.start(restartedId);
         Spin.until(() -> cluster.doWork() >= 0
                 && cluster.node(1).status().leaderId() == leaderId

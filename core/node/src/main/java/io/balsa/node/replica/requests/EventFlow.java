@@ -52,7 +52,9 @@ public final class EventFlow implements Part {
 
     /** Returns whether the next command or timer must wait for subscribers. */
     boolean mustWait(final OwnedState state) {
-        return ledTerm != 0 && ledTerm == raft.term() && state.events().mustWait(raft.lastIndex() - apply.appliedIndex());
+        return ledTerm != 0
+                && ledTerm == raft.term()
+                && state.events().mustWait(raft.lastIndex() - apply.appliedIndex());
     }
 
     @Override
