@@ -158,6 +158,13 @@ final class ReplayDisk implements Disk {
             Meter.goOn(inAgent);
         }
 
+        /** A real file takes all pieces in one call. */
+        @Override
+        public void write(final long position, final ByteBuffer[] sources, final int count) throws IOException {
+            DiskFile.super.write(position, sources, count);
+            counts.add(Counter.WRITES, 1 - count);
+        }
+
         @Override
         public void writeZeroes(final long position, final long length) {
             final boolean inAgent = Meter.stop();
