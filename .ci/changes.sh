@@ -91,7 +91,7 @@ inputs_of() {
     package | rehearsal-*) code_of dist && echo '^dist/|^docs/|\.md$|pom\.xml$' ;;
     simulation*) code_of core/simulator && echo '^core/simulator/src/' ;;
     overload | processes) code_of bench/faults && echo '^bench/faults/|/mutations/' ;;
-    api | projects) echo '/src/(main|fixtures)/|pom\.xml$|^(\.ci/released|examples/projects/)' ;;
+    api | projects) echo '/src/(main|fixtures)/|pom\.xml$|^(\.ci/released|examples/projects/|core/try)' ;;
     long-peers) code_of bench/peers bench/peers/* && echo ^bench/peers/ ;;
     *)
       [ $# -gt 1 ] || { echo . && return; }

@@ -78,6 +78,7 @@ final class FakeCheckout {
             program("scripts/" + script, "");
         }
         for (final String script : List.of(
+                "core/try",
                 "dist/try",
                 "dist/site/try",
                 "examples/projects/try",
