@@ -60,7 +60,7 @@ class DiskServiceTest {
                                 return () -> super.beginCheckpoint(target);
                             }
                         })
-                        .replay(1))
+                        .check())
                 .hasMessageStartingWith("a restored checkpoint has another index");
     }
 

@@ -179,9 +179,13 @@ public final class QuorumAloneChecker {
                         : CompletableFuture.failedFuture(error));
     }
 
-    /** A node that has lost acknowledged data may need all other nodes. During membership changes, the members are not certain. */
+    /**
+     * A new cluster needs all its first members, and a node that has lost acknowledged data may need all other nodes. During membership changes,
+     * the members are not certain.
+     */
     private boolean mayLeaveOut() {
-        return cluster.requests().areAllAnswered()
+        return cluster.checkers().committed().lastIndex() > 0
+                && cluster.requests().areAllAnswered()
                 && FaultKind.LOSSES.stream().noneMatch(cluster.effects()::hasStruck)
                 && cluster.watches().stream().allMatch(NodeWatch::hasSettledMembers);
     }
