@@ -323,10 +323,21 @@ public final class SimMachine implements RegisterMachine.Listener {
         }
     }
 
-    /** The disk is lost, and the operator replaces the node. */
+    /** The disk is lost, and the operator replaces the node. A cluster that has not begun cannot remove it, and waits for its empty disk. */
     public void replace() {
-        retire();
-        renew();
+        if (replacement == null
+                && cluster.checkers().committed().lastIndex() == 0
+                && cluster.machines().stream().allMatch(any -> any == this || any.awaitsFirstTerm())) {
+            restartWith(new SimDisk());
+        } else {
+            retire();
+            renew();
+        }
+    }
+
+    private boolean awaitsFirstTerm() {
+        final SteppedNode running = node();
+        return running != null && running.raft().term() == 0;
     }
 
     /** The operator gives the node an empty disk. The node runs until it is no longer a member. */
