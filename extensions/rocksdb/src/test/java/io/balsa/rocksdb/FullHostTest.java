@@ -34,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Three real hosts. The third one has a small file system for its data directory and its database. */
+/** Real hosts, alone or in a cluster of three. Host 3 has a small file system for its data directory and its database. */
 @Thorough
 class FullHostTest {
     private static final Codecs<Long, Long, Long> CODECS = new Codecs<>(Codec.LONG, Codec.LONG, Codec.LONG);
@@ -42,6 +42,7 @@ class FullHostTest {
 
     private final List<Integer> ports = FreePorts.find(13_100, 6);
     private final ArrayDeque<AutoCloseable> opened = new ArrayDeque<>();
+    private int[] hostIds = {3};
     private long count;
 
     @TempDir
@@ -57,6 +58,7 @@ class FullHostTest {
     void shouldContinueWithoutARestartWhenTheDiskHasRoomAgain(final boolean isShared) throws Exception {
         final Disk disk = SmallDisk.mount(folder.resolve("3"));
         opened.push(disk);
+        hostIds = new int[] {1, 2, 3};
         final List<RaftHost> hosts = List.of(launch(1, isShared), launch(2, isShared), launch(3, isShared));
         hosts.stream().map(host -> host.create(1, 1, 2, 3)).toList().forEach(Spin::join);
         final TypedClient<Long, Long, Long> client = client(hosts.get(0));
@@ -136,7 +138,7 @@ class FullHostTest {
         final NodeConfig config = NodeConfig.builder()
                 .clusterId(7)
                 .nodeId(hostId)
-                .members(IntStream.of(1, 2, 3)
+                .members(IntStream.of(hostIds)
                         .mapToObj(id -> new Member(id, "127.0.0.1", ports.get(id - 1), ports.get(id + 2)))
                         .toArray(Member[]::new))
                 .dataDirectory(folder.resolve(hostId + "/data"))

@@ -52,8 +52,6 @@ public final class SimClient implements ReplyHandler, ClientProcess {
 
     private static final long SHORT_REQUEST_MS = 1_000;
     private static final long LONGEST_WAIT_NS = 60_000_000_000L;
-    /** Message of a node that cannot ask its leader. */
-    private static final String WITHOUT_FOLLOWER_READS = "without reads on followers";
 
     private final int id;
     private final SimScheduler scheduler;
@@ -78,7 +76,6 @@ public final class SimClient implements ReplyHandler, ClientProcess {
 
     private long leadersFound;
     private long lastAnswered;
-    private String readProblem = "";
     private boolean stopped;
     private boolean resting;
 
@@ -216,12 +213,6 @@ public final class SimClient implements ReplyHandler, ClientProcess {
 
     private void work() {
         client().poll(LONGEST_WAIT_NS);
-        if (!client().readProblem().equals(readProblem)) {
-            readProblem = client().readProblem();
-            if (readProblem.contains(WITHOUT_FOLLOWER_READS)) {
-                effects.on(Effect.FOLLOWER_READ_REFUSED);
-            }
-        }
         if (client().leadersFound() != leadersFound) {
             leadersFound = client().leadersFound();
             commands.values().forEach(this::show);

@@ -65,8 +65,6 @@ public enum Effect {
     MESSAGE_ECHOED,
     /** A message was exchanged between two nodes with different protocol versions. */
     MESSAGE_BETWEEN_VERSIONS,
-    /** A follower rejected a read because the common protocol version does not allow it to ask its leader. */
-    FOLLOWER_READ_REFUSED,
     /** A leader told a follower how far it must apply the log to serve a read. */
     FOLLOWER_READ_CONFIRMED,
     /** A message was rejected because too many bytes were in flight to its receiver. */

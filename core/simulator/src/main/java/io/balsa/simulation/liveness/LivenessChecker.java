@@ -26,6 +26,8 @@ public final class LivenessChecker {
     private static final long STEP_NS = 20_000_000L;
     /** Almost twice the longest time in a thousand runs: several elections, each of which may wait for a slow sync. */
     private static final long COMMIT_BOUND_NS = 2_400_000_000L;
+    /** A new leader evicts no earlier session for this long. If all clients are new, nothing is committed meanwhile. */
+    private static final long SESSION_GRACE_NS = 4_000_000_000L;
     /** Some clients wait for seconds for a leader that no longer responds. */
     private static final long BOUND_NS = 6_000_000_000L;
     /** A node that was slow needs time to clean up. */
@@ -60,7 +62,7 @@ public final class LivenessChecker {
                 || cluster.effects().hasRefusedSnapshot();
         long endNs = cluster.scheduler().nowNs() + (mayRest ? BOUND_NS : COMMIT_BOUND_NS);
         while (cluster.checkers().committed().lastIndex() == committed) {
-            pass(endNs, "nothing is committed");
+            pass(endNs + (hasNoRoomForSessions() ? SESSION_GRACE_NS : 0), "nothing is committed");
         }
         endNs = cluster.scheduler().nowNs() + BOUND_NS;
         while (!areAllAnswered(cluster, asked)) {
@@ -93,6 +95,11 @@ public final class LivenessChecker {
         new CalmOperator(cluster).run();
         agree();
         requireAnswers();
+    }
+
+    private boolean hasNoRoomForSessions() {
+        final SteppedNode leader = leading();
+        return leader != null && leader.sessionCount() >= cluster.settings().maxSessions();
     }
 
     private boolean isReplacing() {
