@@ -2,6 +2,7 @@ package io.balsa.simulation.settings;
 
 import io.balsa.client.ReadMode;
 import io.balsa.codec.EntryFrame;
+import io.balsa.network.ProtocolVersions;
 import io.balsa.node.Member;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeSetting;
@@ -318,6 +319,11 @@ public final class SimSettings {
         hasLateAlarms = true;
     }
 
+    /** In an upgrade without events, one node keeps the way back open. With events, that would let subscribers miss some. */
+    private int peerVersionOf(final int nodeId) {
+        return hasLateAlarms && !isTimed && service == null && nodeId == 1 ? ProtocolVersions.EVENT_RELEASES - 1 : 0;
+    }
+
     /** Each node gets a leadership listener. This needs the same election timeout on all nodes. */
     public void addListeners() {
         hasListeners = true;
@@ -490,6 +496,7 @@ public final class SimSettings {
                 .set(NodeSetting.PEER_RECEIVE_BYTES, 64 << 10)
                 .set(NodeSetting.MAX_CONNECTIONS, hasReadModes ? 3 * MOST_CLIENTS : 16)
                 .set(NodeSetting.CLIENT_IDLE_MS, hasReadModes ? RARE_QUERIES_MS : 2_000)
+                .set(NodeSetting.PEER_VERSION, peerVersionOf(nodeId))
                 .set(NodeSetting.MAX_SESSIONS, maxSessions)
                 .set(NodeSetting.SESSION_WINDOW, load.window())
                 .set(NodeSetting.APPEND_MAX_ENTRIES, random.between(1, 64))

@@ -56,7 +56,7 @@ class EffectsTest {
         run("reuse", 1);
         run("salvage", 4, 6);
         run("splits", 1);
-        run("state", 1, 2, 3, 4);
+        run("state", 1, 2, 3, 4, 12, 13);
         run("storm", 8, 9, 13, 14, 16, 18, 19);
         run("upgrade", 5, 7);
     }
