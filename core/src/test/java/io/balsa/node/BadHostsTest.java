@@ -134,7 +134,7 @@ class BadHostsTest extends AdministeredHosts {
         try {
             stallFirstHost(false);
             Spin.until(() -> votersOn(1) == 0);
-            assertThat(run(0, "status")).contains("\nhost 1: the disk does not answer");
+            assertThat(run(0, "status")).contains("\nhost 1: the disk does not answer; check that disk");
             admin().drain(1, line -> {});
         } finally {
             mended.complete(null);

@@ -34,7 +34,7 @@ class CompletenessTest extends CountingHosts {
         restart(1);
 
         assertThat(run(1, "status --check"))
-                .contains("groups: 2, ", "group 7: no replica found: host 2 does not answer");
+                .contains("groups: 2, ", "group 7: no replica found: host 2 does not answer. To do: start its hosts");
         assertThatThrownBy(() -> backups().create(folder()))
                 .isInstanceOf(PartialBackupException.class)
                 .hasMessageContainingAll("groups [7]", "host 2 does not answer");

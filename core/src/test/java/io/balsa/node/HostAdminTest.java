@@ -302,7 +302,8 @@ class HostAdminTest extends CountingHosts {
         run(0, "hosts remove 5 --everywhere");
         assertThat(run(1, "lead 2 --group 5")).contains("no host has the group");
         hosts.kill(3);
-        assertThat(run(0, "status")).contains("healthy: 0", "host 3 does not answer");
+        assertThat(run(0, "status"))
+                .contains("healthy: 0", "host 3 does not answer", ". To do: ", "start host 3, or drain it");
         final HostAdmin impatient = HostAdmin.of(ClientConfig.builder()
                 .members(hosts.clientAddresses())
                 .requestTimeout(Duration.ofSeconds(1))

@@ -5,13 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.balsa.client.ClientConfig;
 import io.balsa.client.HostAdmin;
 import io.balsa.client.request.WaitReason;
+import io.balsa.client.request.WaitTimes;
 import io.balsa.codec.sbe.client.StatusReplyEncoder;
 import io.balsa.kv.tools.nodes.ClusterSurvey;
+import io.balsa.monitoring.MetricsText;
 import io.balsa.node.StrainedServer.Front;
 import io.balsa.rig.Background;
 import io.balsa.testing.Slow;
 import io.balsa.testing.Spin;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,11 +23,14 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 class WaitReasonsTest {
     @Test
-    void shouldHaveEachReasonInTheManualAndInTheStatus() {
+    void shouldExplainEachReasonInItsMetricAndHaveItInTheStatus() {
+        final String metrics = MetricsText.of(1, new WaitTimes().metrics("balsa_wait_", List.of(WaitReason.values())));
+
         for (final WaitReason reason : WaitReason.values()) {
-            assertThat(Path.of("../docs/operate/troubleshooting.md"))
-                    .content()
-                    .contains("| `" + reason.label() + "` | " + reason.text() + " |");
+            assertThat(reason.explanation()).matches(".+; .+");
+            assertThat(metrics)
+                    .contains("balsa_wait_" + reason.label()
+                            + "_seconds_total Time during which requests have waited because " + reason.explanation());
         }
         assertThat(WaitReason.OF_NODE).hasSize(StatusReplyEncoder.waitsNsLength());
     }
@@ -55,6 +59,7 @@ class WaitReasonsTest {
                     .singleElement()
                     .asString()
                     .contains(" 1: since its start", "share=", "snapshot=")
+                    .containsPattern("s; [a-z]+ means that .+; .+")
                     .doesNotContain("followers");
         }
     }

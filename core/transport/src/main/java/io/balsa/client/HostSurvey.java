@@ -179,35 +179,56 @@ public final class HostSurvey {
 
     /** Returns what is wrong with a group; empty if it has a leader and all its members can serve. */
     public String problemOf(final int groupId) {
+        return join(problemsOf(groupId).map(Problem::text));
+    }
+
+    /** Like {@link #problemOf(int)}, but accepts impaired replicas, and that the replicas of some hosts do not run. */
+    public String problemOf(final int groupId, final Set<Integer> ignoredHostIds) {
+        return join(problemsOf(groupId, ignoredHostIds).stream().map(Problem::text));
+    }
+
+    /**
+     * Returns what an operator can do about {@link #problemOf(int)}; empty for a healthy group.
+     *
+     * @hidden only the command line uses it
+     */
+    public String adviceFor(final int groupId) {
+        return join(problemsOf(groupId).map(Problem::advice).distinct());
+    }
+
+    private record Problem(String text, String advice) {}
+
+    private static String join(final Stream<String> texts) {
+        return texts.collect(Collectors.joining("; "));
+    }
+
+    private Stream<Problem> problemsOf(final int groupId) {
         final List<ReplicaReport> replicas = groups.getOrDefault(groupId, List.of());
-        final List<String> problems = new ArrayList<>(List.of(problemOf(groupId, Set.of())));
+        final List<Problem> problems = new ArrayList<>(problemsOf(groupId, Set.of()));
         for (final ReplicaReport replica : replicas) {
             final Impairment impairment = replica.impairment();
             if (impairment != null
                     && replica.problem().isEmpty()
                     && replicas.get(0).hasMember(replica.hostId())) {
-                problems.add(
-                        "host " + replica.hostId() + ": " + impairment.cause().text());
+                final Impairment.Cause cause = impairment.cause();
+                problems.add(new Problem("host " + replica.hostId() + ": " + cause.text(), cause.advice()));
             }
         }
-        problems.remove("");
-        return String.join("; ", problems);
+        return problems.stream();
     }
 
-    /** Like {@link #problemOf(int)}, but accepts impaired replicas, and that the replicas of some hosts do not run. */
-    public String problemOf(final int groupId, final Set<Integer> ignoredHostIds) {
+    private List<Problem> problemsOf(final int groupId, final Set<Integer> ignoredHostIds) {
         final List<ReplicaReport> replicas = groups.get(groupId);
         if (replicas == null) {
-            return unseen.getOrDefault(groupId, List.of()).stream()
-                    .map(id -> "host " + id + (hosts.containsKey(id) ? " has lost its replica" : " does not answer"))
-                    .reduce((one, other) -> one + "; " + other)
-                    .map(reasons -> "no replica found: " + reasons)
-                    .orElse("no host has it");
+            return List.of(problemOfUnseen(groupId));
         }
         final ReplicaReport first = replicas.get(0);
-        final List<String> problems = new ArrayList<>();
-        if (!first.isLeader() || first.isJoint()) {
-            problems.add(first.isLeader() ? "the voters are changing" : "no leader");
+        final List<Problem> problems = new ArrayList<>();
+        if (!first.isLeader()) {
+            problems.add(new Problem(
+                    "no leader", "start a majority of the voters, or if they are lost, run: backup recover-group"));
+        } else if (first.isJoint()) {
+            problems.add(new Problem("the voters are changing", "wait until the change is complete"));
         }
         final Set<Integer> missing = new TreeSet<>(first.voters());
         missing.removeAll(ignoredHostIds);
@@ -217,13 +238,34 @@ public final class HostSurvey {
                 continue;
             }
             if (Leftovers.differ(replica, first)) {
-                problems.add("host " + replica.hostId() + " has another group with this id");
+                problems.add(new Problem(
+                        "host " + replica.hostId() + " has another group with this id",
+                        "follow docs/operate/failures.md#two-groups-with-one-id"));
             } else if (!replica.problem().isEmpty()) {
-                problems.add("host " + replica.hostId() + ": " + replica.problem());
+                problems.add(new Problem(
+                        "host " + replica.hostId() + ": " + replica.problem(),
+                        "if a replica stays stopped, do what the log of its host says;"
+                                + " otherwise restart that host, or remove and join the replica"));
             }
         }
-        missing.forEach(
-                id -> problems.add("host " + id + (hosts.containsKey(id) ? " has no replica" : " does not answer")));
-        return String.join("; ", problems);
+        missing.forEach(id -> problems.add(problemOfMissing(id)));
+        return problems;
+    }
+
+    private Problem problemOfUnseen(final int groupId) {
+        final String reasons = join(unseen.getOrDefault(groupId, List.of()).stream()
+                .map(id -> "host " + id + (hosts.containsKey(id) ? " has lost its replica" : " does not answer")));
+        return new Problem(
+                reasons.isEmpty() ? "no host has it" : "no replica found: " + reasons,
+                "start its hosts, or if all replicas are lost, restore or remove the group");
+    }
+
+    private Problem problemOfMissing(final int hostId) {
+        return hosts.containsKey(hostId)
+                ? new Problem(
+                        "host " + hostId + " has no replica",
+                        "repeat an interrupted remove, or if the replica stays missing, run: cluster hosts readmit "
+                                + hostId)
+                : new Problem("host " + hostId + " does not answer", "start host " + hostId + ", or drain it");
     }
 }

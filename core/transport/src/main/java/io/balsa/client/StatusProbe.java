@@ -239,7 +239,7 @@ public final class StatusProbe implements AutoCloseable {
     }
 
     /**
-     * Returns why the node could not serve at its last status, or an empty text.
+     * Returns why the node could not serve at its last status, and what to do. Returns an empty text if it could serve.
      *
      * @hidden only the command line uses it
      */
@@ -247,7 +247,9 @@ public final class StatusProbe implements AutoCloseable {
         final Impairment.Cause[] causes = Impairment.Cause.values();
         return impairmentCode < 0
                 ? ""
-                : impairmentCode < causes.length ? causes[impairmentCode].text() : "cannot serve";
+                : impairmentCode < causes.length
+                        ? causes[impairmentCode].text() + "; " + causes[impairmentCode].advice()
+                        : "cannot serve";
     }
 
     /**

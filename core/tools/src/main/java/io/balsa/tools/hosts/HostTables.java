@@ -47,7 +47,7 @@ public record HostTables(HostSurvey survey) {
         return lines;
     }
 
-    /** Counts the groups, and lists equal problems together. */
+    /** Counts the groups, and lists equal problems together, each with its advice. */
     private List<String> summary() {
         final Map<String, List<Integer>> byProblem = Stream.concat(
                         survey.groups().keySet().stream(), survey.unseenGroups().keySet().stream())
@@ -62,8 +62,9 @@ public record HostTables(HostSurvey survey) {
         byProblem.entrySet().stream()
                 .sorted(Comparator.comparingInt(entry -> -entry.getValue().size()))
                 .limit(SHOWN_GROUPS)
-                .forEach(entry -> lines.add(
-                        some(entry.getValue()) + ": " + oneLine(entry.getKey()) + duration(entry.getValue())));
+                .forEach(entry -> lines.add(some(entry.getValue()) + ": " + oneLine(entry.getKey())
+                        + duration(entry.getValue()) + ". To do: "
+                        + survey.adviceFor(entry.getValue().getFirst())));
         if (!byProblem.isEmpty()) {
             lines.add("For all of them, run: cluster hosts groups --unhealthy");
         }

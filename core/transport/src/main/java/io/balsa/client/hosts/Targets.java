@@ -37,7 +37,8 @@ public final class Targets {
         /** Returns a message for each avoided host. */
         public List<String> messages() {
             return reasons.entrySet().stream()
-                    .map(host -> "host " + host.getKey() + " is avoided after a failure: " + host.getValue())
+                    .map(host -> "host " + host.getKey() + " is avoided after a failure: " + host.getValue()
+                            + "; see the log of that host")
                     .toList();
         }
     }

@@ -22,7 +22,7 @@ public final class WaitTimes {
         return reasons.stream()
                 .<Metric>map(reason -> new Metric.Counter(
                         prefix + reason.label() + "_seconds_total",
-                        "Time during which requests have waited because " + reason.text() + ".",
+                        "Time during which requests have waited because " + reason.explanation() + ".",
                         () -> totalNs(reason) / 1e9))
                 .toList();
     }

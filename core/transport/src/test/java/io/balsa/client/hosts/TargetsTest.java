@@ -52,7 +52,8 @@ class TargetsTest {
             if (!isAvoided.test(failures)) {
                 return surveys;
             }
-            assertThat(failures.messages()).contains("host " + hostId + " is avoided after a failure: no heap");
+            assertThat(failures.messages())
+                    .contains("host " + hostId + " is avoided after a failure: no heap; see the log of that host");
         }
     }
 

@@ -4,6 +4,7 @@ import io.balsa.client.ClientException;
 import io.balsa.client.HostSurvey;
 import io.balsa.client.StatusProbe;
 import io.balsa.client.StatusReport;
+import io.balsa.client.request.WaitReason;
 import io.balsa.codec.ClientFrame;
 import io.balsa.codec.sbe.client.NodeRole;
 import java.time.Duration;
@@ -12,6 +13,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -198,6 +200,17 @@ public final class ClusterSurvey {
         }
     }
 
+    /** Explains the longest wait that an operator can shorten. Returns an empty text if none has reached a second. */
+    private static String adviceFor(final Map<String, Long> waitsNs) {
+        final Function<WaitReason, Duration> waitOf =
+                reason -> Duration.ofNanos(waitsNs.getOrDefault(reason.label(), 0L));
+        return WaitReason.OF_NODE.stream()
+                .filter(reason -> reason.hasAdvice() && waitOf.apply(reason).toSeconds() > 0)
+                .max(Comparator.comparing(waitOf))
+                .map(reason -> "; " + reason.label() + " means that " + reason.explanation())
+                .orElse("");
+    }
+
     private void ask(final int expectedId, final String address, final long clusterId) {
         final StatusProbe probe = StatusProbe.of(address, clusterId);
         try (probe) {
@@ -217,7 +230,7 @@ public final class ClusterSurvey {
                     .collect(Collectors.joining(", "));
             if (!seconds.isEmpty()) {
                 waits.add((probe.hasGroups() ? "host " : "node ") + report.nodeId()
-                        + ": since its start, requests have waited for: " + seconds);
+                        + ": since its start, requests have waited for: " + seconds + adviceFor(probe.waitsNs()));
             }
             if (report.role() == NodeRole.LEADER) {
                 leaderAddress = address;
