@@ -14,6 +14,8 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares what the manual tells its readers with the package, the release and the tests. */
 class ManualTest {
@@ -36,10 +38,32 @@ class ManualTest {
         }
     }
 
-    @Test
-    void shouldKeepEmergenciesOnThePagesForOperators() {
-        assertThat(OPERATE.resolve("failures.md")).content().doesNotContain("internals/");
-        assertThat(OPERATE.resolve("troubleshooting.md")).content().doesNotContain("internals/");
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "build/buffers.md",
+                "build/clients.md",
+                "build/disk.md",
+                "build/embedding.md",
+                "build/groups.md",
+                "build/services.md",
+                "build/splits.md",
+                "operate/backups.md",
+                "operate/failures.md",
+                "operate/hosts.md",
+                "operate/members.md",
+                "operate/monitoring.md",
+                "operate/operating.md",
+                "operate/production.md",
+                "operate/security.md",
+                "operate/troubleshooting.md",
+                "operate/upgrades.md",
+                "reference/guarantees.md",
+                "reference/settings.md",
+                "reference/versions.md"
+            })
+    void shouldNeedNoInternalsOnAPageForUsers(final String page) {
+        assertThat(ROOT.resolve("docs").resolve(page)).content().doesNotContain("internals/", "architecture.md");
     }
 
     @Test

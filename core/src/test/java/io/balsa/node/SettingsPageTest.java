@@ -12,13 +12,17 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Compares the page of settings, and the help, with the code. */
+/** Compares the pages of settings, and the help, with the code. */
 class SettingsPageTest {
     private static final Path PAGE = Path.of("..", "docs", "reference", "settings.md");
+    private static final Path INTERNAL_PAGE = Path.of("..", "docs", "internals", "nodes.md");
 
     @Test
     void shouldListEverySettingWithItsDefaultAndRange() throws IOException {
-        final List<String> rows = Files.readAllLines(PAGE).stream()
+        final String internals = Files.readString(INTERNAL_PAGE);
+        final List<String> rows = (Files.readString(PAGE)
+                        + internals.substring(internals.indexOf("\n## Internal settings\n")))
+                .lines()
                 .filter(line -> line.startsWith("| `"))
                 .toList();
 
