@@ -60,6 +60,7 @@ nav:
       - docs/measure/service.md
       - results/README.md
       - Versus, for any JMH project: compare/README.md
+      - compare/method.md
   - Reference:
       - docs/reference/guarantees.md
       - docs/reference/settings.md

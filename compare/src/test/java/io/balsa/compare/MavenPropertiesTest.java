@@ -23,7 +23,7 @@ class MavenPropertiesTest {
     @Test
     void shouldHaveEachPropertyOfTheManual() throws IOException {
         assertThat(Pattern.compile("-D(versus\\.\\w+)")
-                        .matcher(Files.readString(Path.of("README.md")))
+                        .matcher(Files.readString(Path.of("README.md")) + Files.readString(Path.of("method.md")))
                         .results())
                 .isNotEmpty()
                 .allSatisfy(found -> assertThat(found.group(1)).matches(properties::has));

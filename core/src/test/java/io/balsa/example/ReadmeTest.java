@@ -105,6 +105,7 @@ class ReadmeTest {
                                             "README.md",
                                             "CONTRIBUTING.md",
                                             "compare/README.md",
+                                            "compare/method.md",
                                             "results/README.md",
                                             "extensions/protobuf/README.md",
                                             "bench/peers/ignite/README.md")
