@@ -12,16 +12,16 @@ import org.agrona.concurrent.UnsafeBuffer;
  * Off-heap memory for stored replies of any length. Each reply is a chain of small blocks, so there is no fragmentation.
  *
  * <pre>
- *            0         4          8          12                          64
- *            +---------+----------+----------+---------------------------+
- *   first    | next    | status   | length   | reply bytes ...           |
- *            +---------+----------+----------+---------------------------+
- *   further  | next    | reply bytes ...                                 |
- *            +---------+-------------------------------------------------+
+ *   chunk         | body 0 | body 1 | body 2 | ...                   ... | next 2 | next 1 | next 0 |
+ *
+ *                 0          4          8                           60
+ *   first body    | status   | length   | reply bytes ...           |
+ *   further body  | reply bytes ...                                 |
  * </pre>
  *
  * <p>The id of a reply is the index of its first block. Block 0 is never used, so the id 0 means "no reply". Free
- * blocks are also connected through {@code next}.
+ * blocks are also connected through {@code next}. These links lie close together, because a body has usually left the processor's cache
+ * when its block is freed or taken.
  *
  * <p>If there are no free blocks, the store takes a chunk of memory from the {@link ReplyPages}, and keeps it for reuse. Without reserved
  * memory, the first chunk grows from a few blocks. To become smaller, a store must {@link #moveTo} a new one.
@@ -41,13 +41,12 @@ final class ReplyStore {
     private static final int CHUNK_SHIFT = Integer.numberOfTrailingZeros(BLOCKS_PER_CHUNK);
     private static final int BLOCK_MASK = BLOCKS_PER_CHUNK - 1;
 
-    private static final int NEXT_OFFSET = 0;
-    private static final int STATUS_OFFSET = 4;
-    private static final int LENGTH_OFFSET = 8;
-    private static final int FIRST_DATA_OFFSET = 12;
-    private static final int FURTHER_DATA_OFFSET = 4;
-    private static final int FIRST_DATA_LENGTH = BLOCK_LENGTH - FIRST_DATA_OFFSET;
-    private static final int FURTHER_DATA_LENGTH = BLOCK_LENGTH - FURTHER_DATA_OFFSET;
+    private static final int LINK_LENGTH = Integer.BYTES;
+    private static final int BODY_LENGTH = BLOCK_LENGTH - LINK_LENGTH;
+    private static final int STATUS_OFFSET = 0;
+    private static final int LENGTH_OFFSET = 4;
+    private static final int FIRST_DATA_OFFSET = 8;
+    private static final int FIRST_DATA_LENGTH = BODY_LENGTH - FIRST_DATA_OFFSET;
 
     /** A store keeps this much memory, and releases more only if less than an eighth is in use. So a steady load releases nothing. */
     private static final int KEPT_BYTES = 1 << 20;
@@ -80,7 +79,7 @@ final class ReplyStore {
     /** Returns the total length of the blocks for a reply of this length, in bytes. */
     static int storedBytes(final int replyLength) {
         final int further = Math.max(0, replyLength - FIRST_DATA_LENGTH);
-        return BLOCK_LENGTH * (1 + (further + FURTHER_DATA_LENGTH - 1) / FURTHER_DATA_LENGTH);
+        return BLOCK_LENGTH * (1 + (further + BODY_LENGTH - 1) / BODY_LENGTH);
     }
 
     ReplyPages pages() {
@@ -105,8 +104,8 @@ final class ReplyStore {
     /** Stores a copy of a reply and returns its id. */
     int store(final int status, final DirectBuffer source, final int offset, final int length) {
         final int first = takeBlock();
-        MutableDirectBuffer chunk = chunkOf(first);
-        int position = positionOf(first);
+        final MutableDirectBuffer chunk = chunkOf(first);
+        final int position = positionOf(first);
         chunk.putInt(position + STATUS_OFFSET, status);
         chunk.putInt(position + LENGTH_OFFSET, length);
         int copied = Math.min(length, FIRST_DATA_LENGTH);
@@ -115,15 +114,12 @@ final class ReplyStore {
         while (copied < length) {
             final int before = block;
             block = takeBlock();
-            // Taking a block may have replaced the first chunk.
-            chunkOf(before).putInt(position + NEXT_OFFSET, block);
-            chunk = chunkOf(block);
-            position = positionOf(block);
-            final int part = Math.min(length - copied, FURTHER_DATA_LENGTH);
-            chunk.putBytes(position + FURTHER_DATA_OFFSET, source, offset + copied, part);
+            link(before, block);
+            final int part = Math.min(length - copied, BODY_LENGTH);
+            chunkOf(block).putBytes(positionOf(block), source, offset + copied, part);
             copied += part;
         }
-        chunk.putInt(position + NEXT_OFFSET, NONE);
+        link(block, NONE);
         return first;
     }
 
@@ -136,7 +132,7 @@ final class ReplyStore {
             last = block;
             block = next(block);
         }
-        chunkOf(last).putInt(positionOf(last) + NEXT_OFFSET, freeBlock);
+        link(last, freeBlock);
         freeBlock = reply;
     }
 
@@ -160,8 +156,8 @@ final class ReplyStore {
         target.putBytes(offset, chunkOf(reply), positionOf(reply) + FIRST_DATA_OFFSET, copied);
         int block = next(reply);
         while (copied < length) {
-            final int part = Math.min(length - copied, FURTHER_DATA_LENGTH);
-            target.putBytes(offset + copied, chunkOf(block), positionOf(block) + FURTHER_DATA_OFFSET, part);
+            final int part = Math.min(length - copied, BODY_LENGTH);
+            target.putBytes(offset + copied, chunkOf(block), positionOf(block), part);
             copied += part;
             block = next(block);
         }
@@ -175,7 +171,7 @@ final class ReplyStore {
         int done = 0;
         for (int block = reply, start = FIRST_DATA_OFFSET; done < length; block = next(block)) {
             final UnsafeBuffer chunk = chunkOf(block);
-            final int end = Math.min(length, done + BLOCK_LENGTH - start);
+            final int end = Math.min(length, done + BODY_LENGTH - start);
             final int shift = positionOf(block) + start - done;
             for (; done <= end - Long.BYTES; done += Long.BYTES) {
                 if (chunk.getLong(shift + done) != other.getLong(offset + done)) {
@@ -187,7 +183,7 @@ final class ReplyStore {
                     return false;
                 }
             }
-            start = FURTHER_DATA_OFFSET;
+            start = 0;
         }
         return true;
     }
@@ -200,8 +196,8 @@ final class ReplyStore {
         hash = StateHash.mix(hash, chunkOf(reply), positionOf(reply) + FIRST_DATA_OFFSET, done);
         int block = next(reply);
         while (done < length) {
-            final int part = Math.min(length - done, FURTHER_DATA_LENGTH);
-            hash = StateHash.mix(hash, chunkOf(block), positionOf(block) + FURTHER_DATA_OFFSET, part);
+            final int part = Math.min(length - done, BODY_LENGTH);
+            hash = StateHash.mix(hash, chunkOf(block), positionOf(block), part);
             done += part;
             block = next(block);
         }
@@ -234,14 +230,22 @@ final class ReplyStore {
             reservedBytes = chunks[0].capacity();
         } else if (freshBlock >> CHUNK_SHIFT == chunks.length) {
             addChunk();
-        } else if (positionOf(freshBlock) == chunks[0].capacity()) {
-            final UnsafeBuffer firstChunk = pages.take(2 * chunks[0].capacity());
-            firstChunk.putBytes(0, chunks[0], 0, chunks[0].capacity());
-            pages.give(List.of(chunks[0]));
-            chunks[0] = firstChunk;
-            reservedBytes = firstChunk.capacity();
+        } else if (chunks.length == 1 && freshBlock == chunks[0].capacity() / BLOCK_LENGTH) {
+            growFirstChunk();
         }
         return freshBlock++;
+    }
+
+    private void growFirstChunk() {
+        final UnsafeBuffer full = chunks[0];
+        final UnsafeBuffer larger = pages.take(2 * full.capacity());
+        final int bodyBytes = freshBlock * BODY_LENGTH;
+        final int linkBytes = freshBlock * LINK_LENGTH;
+        larger.putBytes(0, full, 0, bodyBytes);
+        larger.putBytes(larger.capacity() - linkBytes, full, bodyBytes, linkBytes);
+        pages.give(List.of(full));
+        chunks[0] = larger;
+        reservedBytes = larger.capacity();
     }
 
     private void addChunk() {
@@ -256,7 +260,17 @@ final class ReplyStore {
     }
 
     private int next(final int block) {
-        return chunkOf(block).getInt(positionOf(block) + NEXT_OFFSET);
+        final UnsafeBuffer chunk = chunkOf(block);
+        return chunk.getInt(linkOf(chunk, block));
+    }
+
+    private void link(final int block, final int next) {
+        final UnsafeBuffer chunk = chunkOf(block);
+        chunk.putInt(linkOf(chunk, block), next);
+    }
+
+    private static int linkOf(final UnsafeBuffer chunk, final int block) {
+        return chunk.capacity() - LINK_LENGTH * ((block & BLOCK_MASK) + 1);
     }
 
     private UnsafeBuffer chunkOf(final int block) {
@@ -264,6 +278,6 @@ final class ReplyStore {
     }
 
     private static int positionOf(final int block) {
-        return (block & BLOCK_MASK) * BLOCK_LENGTH;
+        return (block & BLOCK_MASK) * BODY_LENGTH;
     }
 }
