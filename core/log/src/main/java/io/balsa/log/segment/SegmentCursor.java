@@ -53,6 +53,8 @@ final class SegmentCursor implements LogCursor {
     private UnsafeBuffer buffer;
     private int frameOffset;
     private int frameLength;
+    private int frameType;
+    private long frameTerm;
 
     /** @param isReadable see {@link io.balsa.log.LogStore#isReadable} */
     SegmentCursor(final SegmentedLog log, final @Nullable AppendBuffer tail, final LongPredicate isReadable) {
@@ -109,6 +111,8 @@ final class SegmentCursor implements LogCursor {
         nextIndex = index + 1;
         frameOffset = offset;
         frameLength = length;
+        frameType = EntryFrame.type(memory, at);
+        frameTerm = EntryFrame.term(memory, at);
         return true;
     }
 
@@ -237,14 +241,12 @@ final class SegmentCursor implements LogCursor {
 
     @Override
     public long term() {
-        final BufferHalf holder = tailWith(frameOffset);
-        return EntryFrame.term(memoryOf(holder), placeOf(holder, frameOffset));
+        return frameTerm;
     }
 
     @Override
     public int type() {
-        final BufferHalf holder = tailWith(frameOffset);
-        return EntryFrame.type(memoryOf(holder), placeOf(holder, frameOffset));
+        return frameType;
     }
 
     @Override
