@@ -21,6 +21,11 @@ final class WorkLimit {
     /** Slow batches must add up to this many time limits, because the first calls load classes, and a pause can hit any call. */
     private static final int MOST_LIMITS = 5 * LIMITS_PER_BATCH;
 
+    /** Number of the first items, which the JVM may still interpret. On a busy machine, they look slow even if the state machine is quick. */
+    private static final int COLD_COUNT = 2048;
+    /** The time of those items counts only with this part. */
+    private static final int COLD_PART = 8;
+
     /** A long batch may take this many time limits. */
     private static final int LIMITS_PER_LONG_BATCH = 16;
 
@@ -29,6 +34,7 @@ final class WorkLimit {
     private long maxNs = Long.MAX_VALUE;
     private volatile boolean isLong;
     private int count;
+    private int coldCount = COLD_COUNT;
     private long startNs;
     private long usedNs;
     /** The time of the slow batches, less an allowance for each quick item. */
@@ -74,9 +80,11 @@ final class WorkLimit {
         final int done = count;
         if (count > 0 && !isSlow()) {
             final boolean wasSlow = usedNs >= maxNs && count <= FEW;
+            final int part = coldCount > 0 ? COLD_PART : 1;
             slowNs = wasSlow
-                    ? slowNs + Math.min(usedNs, LIMITS_PER_BATCH * maxNs)
-                    : Math.max(0, slowNs - count * Math.min(slowNs, maxNs / FEW));
+                    ? slowNs + Math.min(usedNs / part, LIMITS_PER_BATCH * maxNs)
+                    : Math.max(0, slowNs - count * Math.min(slowNs, maxNs / FEW / part));
+            coldCount = Math.max(0, coldCount - count);
         }
         usedNs = 0;
         count = 0;

@@ -120,7 +120,7 @@ class SharedApplyTest {
         group.atCommand = () -> nowNs += group.sequence % oneIn == 0 ? 1000 : 1;
         final List<String> expected = new ArrayList<>();
 
-        while (expected.size() < 1000) {
+        while (expected.size() < 2000) {
             expected.add(group.commit("a"));
             settle(0);
         }
@@ -141,6 +141,36 @@ class SharedApplyTest {
         }
 
         assertThat(group.turns).isNull();
+    }
+
+    /** The same calls show a cold JVM at the start, and a slow state machine later. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 3000})
+    void shouldNotTakeColdCodeForASlowStateMachine(final int quickCalls) {
+        final Group group = new Group(false);
+        group.agent.limitTime(() -> nowNs, 1000);
+        group.atCommand = () -> nowNs += group.sequence > quickCalls && group.sequence % 8 == 0 ? 4000 : 1;
+
+        for (int i = 0; i < quickCalls + 400; i++) {
+            group.commit("a");
+            settle(0);
+        }
+
+        assertThat(group.turns != null).isEqualTo(quickCalls > 0);
+    }
+
+    @Test
+    void shouldMoveToAThreadAfterAFewBlockingCallsAtTheStart() {
+        final Group group = new Group(false);
+        group.agent.limitTime(() -> nowNs, 1000);
+        group.atCommand = () -> nowNs += 100_000;
+
+        for (int i = 0; i < 8; i++) {
+            group.commit("a");
+            settle(0);
+        }
+
+        assertThat(group.turns).isNotNull();
     }
 
     @ParameterizedTest
