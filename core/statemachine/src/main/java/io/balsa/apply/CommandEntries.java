@@ -54,11 +54,12 @@ final class CommandEntries {
         commandEntry.wrapAndApplyHeader(buffer, offset, scratch.header);
         final long sessionId = commandEntry.sessionId();
         final long sequence = commandEntry.sequence();
+        final Admission admission = sessions.admit(sessionId, sequence, commandEntry.ackedSequence());
         if (timer != null && sequence != CommandFrame.KEEP_ALIVE) {
-            timer.onCommand(cursor.term(), cursor.index(), sessionId);
+            timer.onCommand(cursor.term(), cursor.index(), sessionId, admission != Admission.APPLY);
         }
 
-        switch (sessions.admit(sessionId, sequence, commandEntry.ackedSequence())) {
+        switch (admission) {
             case APPLY -> {
                 final int headLength = MessageHeaderDecoder.ENCODED_LENGTH + scratch.header.blockLength();
                 scratch.command.wrap(cursor, headLength, sessionId, progress);

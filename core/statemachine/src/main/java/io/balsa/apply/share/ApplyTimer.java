@@ -16,6 +16,7 @@ public final class ApplyTimer {
     // The commands of one session that are being applied in a row.
     private long runSessionId;
     private int runCount;
+    private int runSkippedCount;
     private long runStartNs;
 
     private boolean isPausing;
@@ -42,14 +43,20 @@ public final class ApplyTimer {
         }
     }
 
-    /** Called before each command is applied. Reads the clock only if its session differs from that of the previous one. */
-    public void onCommand(final long entryTerm, final long index, final long sessionId) {
+    /**
+     * Called before each command is applied. Reads the clock only if its session differs from that of the previous one.
+     *
+     * @param isSkipped whether the state machine does not get the command, such as a duplicate. It counts with the cost of its session. With
+     *     its real time, a client that repeats its commands on a new connection could fill the log with the ones that follow
+     */
+    public void onCommand(final long entryTerm, final long index, final long sessionId, final boolean isSkipped) {
         if (entryTerm == term && index >= firstIndex) {
             if (runCount == 0 || sessionId != runSessionId) {
                 endRun();
                 runSessionId = sessionId;
             }
             runCount++;
+            runSkippedCount += isSkipped ? 1 : 0;
         }
     }
 
@@ -76,8 +83,10 @@ public final class ApplyTimer {
             isPausing = false;
             shares.onPause(spentNs);
         } else if (runCount > 0) {
-            shares.onApplied(runSessionId, runCount, spentNs, nowNs);
+            final long skippedNs = runSkippedCount == 0 ? 0 : (long) (runSkippedCount * shares.costNs(runSessionId));
+            shares.onApplied(runSessionId, runCount, spentNs + skippedNs, nowNs);
             runCount = 0;
+            runSkippedCount = 0;
         }
     }
 }

@@ -132,6 +132,10 @@ public final class CommandShares {
         }
     }
 
+    double costNs(final long sessionId) {
+        return accountOf(sessionId).costNs();
+    }
+
     /** Called when some commands of one session were applied in a row. */
     void onApplied(final long sessionId, final int count, final long spentNs, final long nowNs) {
         final Account own = accountOf(sessionId);

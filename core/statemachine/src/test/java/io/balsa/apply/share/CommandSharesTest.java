@@ -2,12 +2,14 @@ package io.balsa.apply.share;
 
 import static io.balsa.apply.share.PressureModel.MILLI_NS;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import io.balsa.client.request.WaitReason;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** One case for each number of the policy. {@link PressureRulesTest} shows that they work together. */
 class CommandSharesTest {
@@ -43,6 +45,23 @@ class CommandSharesTest {
 
         assertThat(fill(1)).isEqualTo(count);
         assertThat(shares.whyWait(1, nowNs)).isEqualTo(WaitReason.SHARE);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void shouldLearnFromQuickCommandsButNotFromDuplicates(final boolean areDuplicates) {
+        warmUp(1, 10 * MILLI_NS, 0);
+        final ApplyTimer timer = new ApplyTimer(shares, 1, 0, () -> nowNs);
+
+        for (int i = 0; i < 1000; i++) {
+            append(1);
+            timer.onCommit(lastIndex);
+            timer.onCommand(1, lastIndex, 1, areDuplicates);
+            timer.onEntriesApplied();
+            timer.onIdle();
+        }
+
+        assertThat(shares.costNs(1)).isCloseTo(areDuplicates ? 10 * MILLI_NS : 0, within((double) MILLI_NS));
     }
 
     @Test
