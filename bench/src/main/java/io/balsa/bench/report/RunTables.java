@@ -258,7 +258,7 @@ final class RunTables {
     private static String meaning(final String reason) {
         return WaitReason.OF_NODE.stream()
                 .filter(known -> known.label().equals(reason))
-                .map(WaitReason::text)
+                .map(WaitReason::explanation)
                 .findFirst()
                 .orElse("");
     }
