@@ -149,7 +149,11 @@ class HtmlReportTest {
     @Test
     void shouldNameTheReasonsOfWaits() {
         assertThat(page)
-                .containsSubsequence("Why requests waited", "open-50000", ">service<", ">the state machine is busy<");
+                .containsSubsequence(
+                        "Why requests waited",
+                        "open-50000",
+                        ">service<",
+                        ">the state machine is busy; make its commands cheaper, or use more groups<");
     }
 
     @Thorough
