@@ -171,6 +171,7 @@ class PeersCommandTest {
         assertThat(plan("peers --ranges transfers --with postgres").systems())
                 .containsExactly(
                         "ranges+default",
+                        "ranges+clients",
                         "ranges+default+8",
                         "ranges+split",
                         "ranges+split+8",

@@ -37,7 +37,10 @@ final class AdapterTest {
     private static final PeerLoad OPEN = PeerLoad.open(100, 16).delayed(20);
 
     private static final Map<String, List<String>> VARIANTS = Map.of(
-            PeerModules.RANGES, List.of("ranges+default+2"), PeerModules.POSTGRES, List.of("postgres+statement"));
+            PeerModules.RANGES,
+            List.of("ranges+default+2", "ranges+clients"),
+            PeerModules.POSTGRES,
+            List.of("postgres+statement"));
 
     @TempDir
     private Path folder;
@@ -129,7 +132,8 @@ final class AdapterTest {
                 measure(name, List.of(PeerLoad.onStore(new StoreLoad(StoreLoad.Kind.TRANSFER, 300, 100), 5, 16)));
 
         assertThat(trial.title())
-                .matches(".*, default settings, 2 client processes|PostgreSQL \\d+, one statement, \\d+ connections");
+                .matches(
+                        ".*, default settings, (2 client processes|8 clients in one process)|PostgreSQL \\d+, one statement, \\d+ connections");
         assertThat(trial.loads()).singleElement().satisfies(figures -> {
             assertThat(figures.failure()).isNull();
             // The load lasts one second, so each of these transfers must have a latency.

@@ -37,7 +37,7 @@ final class RangesScenario extends Scenario {
     /** The contenders that replace the plain systems in a comparison with PostgreSQL. */
     private static final Map<String, List<String>> VARIANTS = Map.of(
             PeerModules.RANGES,
-            List.of("ranges+default", "ranges+default+8", "ranges+split", "ranges+split+8"),
+            List.of("ranges+default", "ranges+clients", "ranges+default+8", "ranges+split", "ranges+split+8"),
             PeerModules.POSTGRES,
             List.of("postgres+client", "postgres+statement"));
 
@@ -54,7 +54,7 @@ final class RangesScenario extends Scenario {
                     "Measure the transactional store with these loads: ycsb-a to ycsb-f; transfers, among all accounts;"
                             + " conflicts, which are transfers among the hot accounts; kill, of one node under transfers; restart, of all nodes."
                             + " --with ignite or postgres compares transfers and conflicts. PostgreSQL runs in two forms, and the store"
-                            + " then with default and with small ranges, each with 1 and with 8 client processes."
+                            + " then with default and with small ranges, each with 1 and with 8 client processes, and with 8 clients in one process."
                             + " --with balsa-rocksdb compares ycsb-a to ycsb-c with one"
                             + " group. --outstanding is 256 for YCSB and 64 for transfers; --bytes is 1000.")
     private List<String> names = new ArrayList<>();

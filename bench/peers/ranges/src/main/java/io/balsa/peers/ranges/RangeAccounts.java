@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntConsumer;
 
@@ -22,18 +23,20 @@ final class RangeAccounts implements Bank.Accounts {
     private static final int PAGE = 10_000;
 
     private final Table table = Table.accounts();
-    private final RangeStore store;
+    private final List<RangeStore> stores;
+    private final AtomicIntegerArray outstanding;
     private final IntConsumer onRanges;
     private final AtomicLong retries = new AtomicLong();
 
     /**
-     * Takes over the client.
+     * Takes over the clients. Each transfer goes to the one with the fewest outstanding transfers.
      *
      * @param onRanges receives the number of ranges at each check
      */
-    RangeAccounts(final RangeStore store, final IntConsumer onRanges) {
+    RangeAccounts(final List<RangeStore> stores, final IntConsumer onRanges) {
         this.onRanges = onRanges;
-        this.store = store;
+        this.stores = stores;
+        outstanding = new AtomicIntegerArray(stores.size());
     }
 
     static byte[] encode(final Account account) {
@@ -51,10 +54,22 @@ final class RangeAccounts implements Bank.Accounts {
     @Override
     public CompletableFuture<?> transfer(final int from, final int to, final long amount) {
         retries.decrementAndGet();
-        return store.runAsync(tx -> {
-            retries.incrementAndGet();
-            return CompletableFuture.allOf(book(tx, table.key(from), -amount), book(tx, table.key(to), amount));
-        });
+        final int client = leastBusy();
+        outstanding.incrementAndGet(client);
+        return stores.get(client)
+                .runAsync(tx -> {
+                    retries.incrementAndGet();
+                    return CompletableFuture.allOf(book(tx, table.key(from), -amount), book(tx, table.key(to), amount));
+                })
+                .whenComplete((_, _) -> outstanding.decrementAndGet(client));
+    }
+
+    private int leastBusy() {
+        int least = 0;
+        for (int client = 1; client < stores.size(); client++) {
+            least = outstanding.get(client) < outstanding.get(least) ? client : least;
+        }
+        return least;
     }
 
     private static CompletableFuture<Void> book(final Transaction tx, final byte[] key, final long amount) {
@@ -67,6 +82,7 @@ final class RangeAccounts implements Bank.Accounts {
 
     @Override
     public Account sum() {
+        final RangeStore store = stores.getFirst();
         LOG.log(Level.INFO, "retries=" + retries + ", " + RangesSystem.describe(store));
         onRanges.accept(store.ranges().size());
         Account sum = new Account(0, 0);
@@ -83,6 +99,6 @@ final class RangeAccounts implements Bank.Accounts {
 
     @Override
     public void close() {
-        store.close();
+        stores.forEach(RangeStore::close);
     }
 }

@@ -15,10 +15,12 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 
 /**
  * Balsa's transactional store. Accounts get small ranges, except in the variant {@code default}. The variant {@code split} fills them
- * evenly, which gives eight ranges of equal size.
+ * evenly, which gives eight ranges of equal size. The variant {@code clients} is like {@code default}, with eight clients in one process.
+ * It has the small convoys of eight client processes, but only one JVM to warm up.
  */
 public final class RangesSystem implements TransferSystem {
     private static final System.Logger LOG = System.getLogger(RangesSystem.class.getName());
@@ -28,6 +30,8 @@ public final class RangesSystem implements TransferSystem {
 
     private static final String DEFAULT = "default";
     private static final String SPLIT = "split";
+    private static final String CLIENTS = "clients";
+    private static final int CLIENT_COUNT = 8;
 
     private final Bank bank = new Bank();
     private final String variant;
@@ -44,12 +48,14 @@ public final class RangesSystem implements TransferSystem {
 
     @Override
     public PeerSystem variant(final String name) {
-        return List.of(DEFAULT, SPLIT).contains(name) ? new RangesSystem(name) : TransferSystem.super.variant(name);
+        return List.of(DEFAULT, SPLIT, CLIENTS).contains(name)
+                ? new RangesSystem(name)
+                : TransferSystem.super.variant(name);
     }
 
     /** A host that does not know the number of accounts keeps the default size of a range. */
     private PeerSetup ofHosts(final PeerSetup setup) {
-        return variant.equals(DEFAULT) ? setup.with(PeerSetup.Key.ACCOUNTS, 0) : setup;
+        return variant.equals(DEFAULT) || variant.equals(CLIENTS) ? setup.with(PeerSetup.Key.ACCOUNTS, 0) : setup;
     }
 
     @Override
@@ -62,6 +68,7 @@ public final class RangesSystem implements TransferSystem {
         return "Balsa's range store"
                 + switch (variant) {
                     case DEFAULT -> ", default settings";
+                    case CLIENTS -> ", default settings, " + CLIENT_COUNT + " clients in one process";
                     case SPLIT -> rangeCount == 0 ? ", small ranges" : ", " + rangeCount + " ranges";
                     default -> "";
                 };
@@ -127,14 +134,14 @@ public final class RangesSystem implements TransferSystem {
 
     @Override
     public PeerClient connect(final PeerSetup setup, final StoreLoad load, final int valueBytes) {
-        final RangeStore store = open(setup);
         return switch (load.kind()) {
-            case TRANSFER -> bank.client(load, accounts(store));
+            case TRANSFER -> bank.client(load, accounts(setup));
             case RESTART -> {
+                final RangeStore store = open(setup);
                 await("the store to start", () -> answers(store));
                 yield new EveryRangeClient(store);
             }
-            default -> new YcsbClient(store, load, valueBytes);
+            default -> new YcsbClient(open(setup), load, valueBytes);
         };
     }
 
@@ -145,11 +152,10 @@ public final class RangesSystem implements TransferSystem {
 
     @Override
     public Bank.Accounts accounts(final PeerSetup setup) {
-        return accounts(open(setup));
-    }
-
-    private Bank.Accounts accounts(final RangeStore store) {
-        return new RangeAccounts(store, count -> rangeCount = count);
+        final List<RangeStore> stores = Stream.generate(() -> open(setup))
+                .limit(variant.equals(CLIENTS) ? CLIENT_COUNT : 1)
+                .toList();
+        return new RangeAccounts(stores, count -> rangeCount = count);
     }
 
     private static RangeStore open(final PeerSetup setup) {
