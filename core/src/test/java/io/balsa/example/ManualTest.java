@@ -39,31 +39,12 @@ class ManualTest {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "build/buffers.md",
-                "build/clients.md",
-                "build/disk.md",
-                "build/embedding.md",
-                "build/groups.md",
-                "build/services.md",
-                "build/splits.md",
-                "operate/backups.md",
-                "operate/failures.md",
-                "operate/hosts.md",
-                "operate/members.md",
-                "operate/monitoring.md",
-                "operate/operating.md",
-                "operate/production.md",
-                "operate/security.md",
-                "operate/troubleshooting.md",
-                "operate/upgrades.md",
-                "reference/guarantees.md",
-                "reference/settings.md",
-                "reference/versions.md"
-            })
-    void shouldNeedNoInternalsOnAPageForUsers(final String page) {
-        assertThat(ROOT.resolve("docs").resolve(page)).content().doesNotContain("internals/", "architecture.md");
+    @ValueSource(strings = {"start", "build", "operate", "reference"})
+    void shouldNeedNoInternalsOnAPageForUsers(final String folder) throws IOException {
+        assertThat(ReadmeTest.pages())
+                .filteredOn(page -> page.startsWith(ROOT.resolve("docs").resolve(folder)))
+                .isNotEmpty()
+                .allSatisfy(page -> assertThat(page).content().doesNotContain("internals/", "architecture.md"));
     }
 
     @Test
