@@ -27,6 +27,7 @@ import org.agrona.LangUtil;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -213,15 +214,22 @@ class GroupIsolationTest extends CountingHosts {
         assertThat(stuck.finish() + 2).isEqualTo(add(1, BAD));
     }
 
-    @Test
-    void shouldMoveASlowStateMachineOutOfTheLoop() {
+    /** The first calls may be slow only because they run cold code, so more of them are needed. */
+    @ParameterizedTest
+    @CsvSource({"2048, 20", "0, 160"})
+    void shouldMoveASlowStateMachineOutOfTheLoop(final int quickCount, final int slowCount) {
         startAlone(config -> config);
+        final GroupLoad quick = new GroupLoad(8);
+        while (quick.finish() < quickCount) {
+            quick.offer(hosts.host(1).group(BAD).client(), 256);
+        }
+        final long earlierCount = quick.finish() + 1;
         machine(1, BAD).beforeApply = () -> LockSupport.parkNanos(3_000_000);
         final GroupLoad slow = new GroupLoad(8);
 
-        slow.offer(hosts.host(1).group(BAD).client(), 20);
+        slow.offer(hosts.host(1).group(BAD).client(), slowCount);
 
-        assertThat(slow.finish() + 1).isEqualTo(machine(1, BAD).count);
+        assertThat(slow.finish() + earlierCount).isEqualTo(machine(1, BAD).count);
         whileBlocked(this::assertGoodGroupWorks);
     }
 

@@ -249,7 +249,7 @@ public final class HostSurvey {
             }
         }
         missing.forEach(id -> problems.add(problemOfMissing(id)));
-        return problems;
+        return List.copyOf(problems);
     }
 
     private Problem problemOfUnseen(final int groupId) {
