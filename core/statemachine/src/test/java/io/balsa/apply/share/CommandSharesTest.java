@@ -61,7 +61,7 @@ class CommandSharesTest {
             timer.onIdle();
         }
 
-        assertThat(shares.costNs(1)).isCloseTo(areDuplicates ? 10 * MILLI_NS : 0, within((double) MILLI_NS));
+        assertThat(shares.costNs(1)).isCloseTo(areDuplicates ? 10.0 * MILLI_NS : 0, within((double) MILLI_NS));
     }
 
     @Test
