@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
@@ -27,7 +28,6 @@ import org.agrona.LangUtil;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -214,23 +214,41 @@ class GroupIsolationTest extends CountingHosts {
         assertThat(stuck.finish() + 2).isEqualTo(add(1, BAD));
     }
 
-    /** The first calls may be slow only because they run cold code, so more of them are needed. */
-    @ParameterizedTest
-    @CsvSource({"2048, 20", "0, 160"})
-    void shouldMoveASlowStateMachineOutOfTheLoop(final int quickCount, final int slowCount) {
+    @Test
+    void shouldMoveASlowStateMachineOutOfTheLoop() {
         startAlone(config -> config);
-        final GroupLoad quick = new GroupLoad(8);
-        while (quick.finish() < quickCount) {
-            quick.offer(hosts.host(1).group(BAD).client(), 256);
-        }
-        final long earlierCount = quick.finish() + 1;
         machine(1, BAD).beforeApply = () -> LockSupport.parkNanos(3_000_000);
         final GroupLoad slow = new GroupLoad(8);
 
-        slow.offer(hosts.host(1).group(BAD).client(), slowCount);
+        slow.offer(hosts.host(1).group(BAD).client(), 20);
 
-        assertThat(slow.finish() + earlierCount).isEqualTo(machine(1, BAD).count);
+        assertThat(slow.finish() + 1).isEqualTo(machine(1, BAD).count);
         whileBlocked(this::assertGoodGroupWorks);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void shouldReturnAQuickStateMachineToTheLoopUnlessItMustHaveAThread(final int applyThread) {
+        startAlone(config -> config.set(NodeSetting.APPLY_THREAD, applyThread).set(NodeSetting.SNAPSHOT_ENTRIES, 500));
+        final GroupLoad load = new GroupLoad(8);
+        final AtomicBoolean isOnApplyThread = new AtomicBoolean();
+        final Runnable look =
+                () -> isOnApplyThread.set(Thread.currentThread().getName().contains("apply"));
+        machine(1, BAD).beforeApply = () -> {
+            look.run();
+            LockSupport.parkNanos(3_000_000);
+        };
+        load.offer(hosts.host(1).group(BAD).client(), 40);
+        load.finish();
+        assertThat(isOnApplyThread).isTrue();
+
+        machine(1, BAD).beforeApply = look;
+        while (load.finish() < 50_000 && isOnApplyThread.get()) {
+            load.offer(hosts.host(1).group(BAD).client(), 256);
+        }
+
+        assertThat(isOnApplyThread.get()).isEqualTo(applyThread == 1);
+        assertThat(add(1, BAD)).isEqualTo(load.finish() + 2);
     }
 
     @Test

@@ -6,7 +6,6 @@ import static java.nio.file.StandardOpenOption.WRITE;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
-import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.OpenOption;
 import java.nio.file.Path;
@@ -27,8 +26,8 @@ final class DirectFile extends FilterFile {
 
     static @Nullable DiskFile tryOpen(final Path path) {
         try {
-            final FileStore store = Files.getFileStore(path);
-            if (!FILE_SYSTEMS.contains(store.type()) || Disk.DIRECT_ALIGNMENT % store.getBlockSize() != 0) {
+            if (!FILE_SYSTEMS.contains(Mounts.typeOf(path))
+                    || Disk.DIRECT_ALIGNMENT % Files.getFileStore(path).getBlockSize() != 0) {
                 return null;
             }
             // The compiler warns of a direct reference to this option, and no annotation suppresses that.

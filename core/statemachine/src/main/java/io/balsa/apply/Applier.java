@@ -159,12 +159,13 @@ final class Applier {
         }
     }
 
-    /** Makes all later turns fit for the threads of a pool. */
-    void leaveCycle(final ApplyPool newPool) {
+    /** Makes the later turns fit for the threads of a pool; null for the duty cycle. */
+    void runOn(final @Nullable ApplyPool newPool) {
         pool = newPool;
+        limit.allowLongBatches(false);
         final QueryRunner runner = queries;
         if (runner != null) {
-            runner.queueAnswersIn(newPool.newProvenQueries(memory));
+            runner.runOn(newPool);
         }
     }
 
@@ -229,9 +230,7 @@ final class Applier {
         QueryRunner runner = queries;
         if (runner == null) {
             runner = new QueryRunner(reads, state, reply, memory, limit::nowNs, this::wake);
-            if (pool != null) {
-                runner.queueAnswersIn(pool.newProvenQueries(memory));
-            }
+            runner.runOn(pool);
             queries = runner;
         }
         return runner;

@@ -201,9 +201,24 @@ public final class ApplyAgent implements Agent {
         return backlog;
     }
 
-    /** Returns whether the state machine delays the duty cycle, and {@link #runOn} is possible now. */
-    public boolean needsThread() {
-        return turns == null && applier.limit.isSlow() && progress.isAtHand() && !applier.entries.isInEntry();
+    /**
+     * Moves a state machine that delays the duty cycle to a pool, and back when it has become quick; see {@link Slowness}.
+     *
+     * @return as {@link #runOn}, or null while the work belongs to {@link #doWork}
+     */
+    public @Nullable ApplyTurns moveBySpeed(final ApplyPool pool) {
+        if (!progress.isAtHand() || applier.entries.isInEntry()) {
+            return turns;
+        }
+        final boolean isSlow = applier.limit.slowness.isSlow();
+        if (turns == null) {
+            return isSlow ? runOn(pool) : null;
+        }
+        if (!isSlow && turns.tryReturnToCycle()) {
+            turns = null;
+            owned.runOn(null);
+        }
+        return turns;
     }
 
     /** Moves the work of this agent to the apply thread. The duty cycle must then run the result in place of {@link #doWork}. */

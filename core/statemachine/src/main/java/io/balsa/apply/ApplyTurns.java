@@ -65,7 +65,7 @@ public final class ApplyTurns implements ApplyThread.Turn {
         memory = applier.memory;
         log = applier.entries.cursor();
         memberships = applier.entries.leaveCycle(this::onMembershipEntry);
-        applier.leaveCycle(pool);
+        applier.runOn(pool);
         permit = pool.permits.newTicket(applier::wake);
     }
 
@@ -266,6 +266,18 @@ public final class ApplyTurns implements ApplyThread.Turn {
             throw FailedEntry.exception(
                     "membership entry could not be applied: index=" + entry.index, FailedEntry.advice(e), e);
         }
+    }
+
+    /** Undoes the constructor, unless a turn must still begin a snapshot. The state must be at hand, and between two entries. */
+    boolean tryReturnToCycle() {
+        if (snapshotStart != null) {
+            return false;
+        }
+        releaseRing();
+        log.seek(progress.appliedIndex() + 1);
+        applier.entries.returnToCycle(log, memberships);
+        applier.runOn(null);
+        return true;
     }
 
     /** Returns false while a turn is under way. */

@@ -85,9 +85,15 @@ final class EntryBatches {
         final MembershipHandler previous = memberships;
         memberships = queue;
         rights = null;
-        // A slow hash does not pause the duty cycle, so the other nodes need no warning.
-        state.hashes.beforeFirstStateHash(null);
+        state.hashes.runInCycle(false);
         return previous;
+    }
+
+    void returnToCycle(final LogCursor log, final MembershipHandler handler) {
+        cursor = log;
+        memberships = handler;
+        rights = state.rights;
+        state.hashes.runInCycle(true);
     }
 
     void keepOnDisk(final DiskState disk) {

@@ -40,7 +40,7 @@ public final class OwnedState {
         this.applier = applier;
     }
 
-    void runOn(final ApplyTurns newTurns) {
+    void runOn(final @Nullable ApplyTurns newTurns) {
         turns = newTurns;
     }
 

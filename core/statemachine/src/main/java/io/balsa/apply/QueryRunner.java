@@ -46,6 +46,7 @@ final class QueryRunner {
     private @Nullable EventSender events;
 
     private @Nullable ReadQueue proven;
+    private boolean queuesAnswers;
     private boolean isProvenFirst;
     private volatile @Nullable LateAnswers late;
 
@@ -115,10 +116,13 @@ final class QueryRunner {
         CloseHelper.closeAll(proven == null ? null : proven::clear, late);
     }
 
-    /** Makes {@link #answer} put its queries into a queue, for the next {@link #run}. */
-    void queueAnswersIn(final ReadQueue queue) {
-        proven = queue;
-        queue.announceIn(progress);
+    /** With a pool, {@link #answer} puts its queries into a queue, for the next {@link #run}. Those already there stay. */
+    void runOn(final @Nullable ApplyPool pool) {
+        queuesAnswers = pool != null;
+        if (pool != null && proven == null) {
+            proven = pool.newProvenQueries(memory);
+            proven.announceIn(progress);
+        }
     }
 
     /** Returns null until the state machine has deferred an answer. */
@@ -289,7 +293,7 @@ final class QueryRunner {
             final int offset,
             final int length) {
         final long appliedIndex = progress.appliedIndex();
-        if (proven != null) {
+        if (queuesAnswers && proven != null) {
             final boolean isQueued = proven.offer(0, connectionId, correlationId, deadlineNs, buffer, offset, length);
             proven.onReady(0, appliedIndex);
             return isQueued;

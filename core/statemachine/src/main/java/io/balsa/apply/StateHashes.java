@@ -47,6 +47,7 @@ public final class StateHashes {
     private long nextIndex = Long.MAX_VALUE;
     private int newestSlot;
     private @Nullable Runnable beforeFirstStateHash;
+    private boolean isInCycle = true;
     private boolean isPostponed;
 
     StateHashes(final StateMachine stateMachine, final MachineCalls calls) {
@@ -71,8 +72,13 @@ public final class StateHashes {
     }
 
     /** Sets an action that runs one duty cycle before the first call of {@link StateMachine#stateHash}, whose duration is unknown. */
-    public void beforeFirstStateHash(final @Nullable Runnable action) {
+    public void beforeFirstStateHash(final Runnable action) {
         beforeFirstStateHash = action;
+    }
+
+    /** A slow hash on an apply thread does not pause the duty cycle, so that action is left out there. */
+    void runInCycle(final boolean isOn) {
+        isInCycle = isOn;
     }
 
     /**
@@ -177,9 +183,10 @@ public final class StateHashes {
     }
 
     private long tryStateHash(final long number) {
-        if (beforeFirstStateHash != null) {
-            beforeFirstStateHash.run();
-            beforeFirstStateHash = null;
+        final Runnable action = beforeFirstStateHash;
+        beforeFirstStateHash = null;
+        if (action != null && isInCycle) {
+            action.run();
             isPostponed = true;
             return NONE;
         }

@@ -14,31 +14,18 @@ final class WorkLimit {
     /** Maximum number of entries or queries between two reads of the clock. Reading the clock can take as long as a short command. */
     private static final int MOST_PER_LOOK = 8;
 
-    /** A batch is slow if this many items use up its time. */
-    private static final int FEW = 16;
-    /** A slow batch counts with its length, but at most as this many time limits. */
-    private static final int LIMITS_PER_BATCH = 8;
-    /** Slow batches must add up to this many time limits, because the first calls load classes, and a pause can hit any call. */
-    private static final int MOST_LIMITS = 5 * LIMITS_PER_BATCH;
-
-    /** Number of the first items, which the JVM may still interpret. On a busy machine, they look slow even if the state machine is quick. */
-    private static final int COLD_COUNT = 2048;
-    /** The time of those items counts only with this part. */
-    private static final int COLD_PART = 8;
-
     /** A long batch may take this many time limits. */
     private static final int LIMITS_PER_LONG_BATCH = 16;
+
+    final Slowness slowness = new Slowness();
 
     private final int maxCount;
     private NanoClock clock = () -> 0;
     private long maxNs = Long.MAX_VALUE;
     private volatile boolean isLong;
     private int count;
-    private int coldCount = COLD_COUNT;
     private long startNs;
     private long usedNs;
-    /** The time of the slow batches, less an allowance for each quick item. */
-    private long slowNs;
 
     /** @param maxCount maximum number of entries or queries, at least 1 */
     WorkLimit(final int maxCount) {
@@ -78,13 +65,9 @@ final class WorkLimit {
     /** Ends a batch, and returns its number of entries or queries. */
     int end() {
         final int done = count;
-        if (count > 0 && !isSlow()) {
-            final boolean wasSlow = usedNs >= maxNs && count <= FEW;
-            final int part = coldCount > 0 ? COLD_PART : 1;
-            slowNs = wasSlow
-                    ? slowNs + Math.min(usedNs / part, LIMITS_PER_BATCH * maxNs)
-                    : Math.max(0, slowNs - count * Math.min(slowNs, maxNs / FEW / part));
-            coldCount = Math.max(0, coldCount - count);
+        // A long batch has room for many slow calls, so it says nothing about them.
+        if (count > 0 && !isLong) {
+            slowness.onBatch(count, usedNs, maxNs);
         }
         usedNs = 0;
         count = 0;
@@ -103,12 +86,7 @@ final class WorkLimit {
 
     /** Returns the time of this batch if its items were slow on average, and otherwise 0. */
     long slowBatchNs() {
-        return usedNs / Math.max(FEW, count) >= maxNs / FEW ? usedNs : 0;
-    }
-
-    /** Returns whether batches have repeatedly been slow. Once true, it stays true. */
-    boolean isSlow() {
-        return slowNs / MOST_LIMITS > maxNs;
+        return usedNs / Math.max(Slowness.CALLS_PER_LIMIT, count) >= maxNs / Slowness.CALLS_PER_LIMIT ? usedNs : 0;
     }
 
     /** Returns whether to read the clock: after 1, 2, 4 and 8 entries, and then after every 8 entries. */

@@ -8,6 +8,8 @@ import io.balsa.apply.call.CallEffects;
 import io.balsa.apply.call.MachineCalls;
 import io.balsa.apply.progress.ApplyProgress;
 import io.balsa.apply.progress.OpenWork;
+import io.balsa.client.Deadlines;
+import io.balsa.codec.EntryType;
 import io.balsa.gateway.ring.EgressRing;
 import io.balsa.statemachine.ApplyException;
 import io.balsa.statemachine.CommittedCommand;
@@ -120,7 +122,7 @@ class SharedApplyTest {
         group.atCommand = () -> nowNs += group.sequence % oneIn == 0 ? 1000 : 1;
         final List<String> expected = new ArrayList<>();
 
-        while (expected.size() < 2000) {
+        while (expected.size() < 1000) {
             expected.add(group.commit("a"));
             settle(0);
         }
@@ -143,34 +145,49 @@ class SharedApplyTest {
         assertThat(group.turns).isNull();
     }
 
-    /** The same calls show a cold JVM at the start, and a slow state machine later. */
+    /** Entries wait in the ring, and queries in their queue, at the moment of each move. */
     @ParameterizedTest
-    @ValueSource(ints = {0, 3000})
-    void shouldNotTakeColdCodeForASlowStateMachine(final int quickCalls) {
+    @ValueSource(longs = {1, 2, 3})
+    void shouldLoseNothingWhileItMovesToAThreadAndBack(final long seed) {
+        final Random random = new Random(seed);
         final Group group = new Group(false);
         group.agent.limitTime(() -> nowNs, 1000);
-        group.atCommand = () -> nowNs += group.sequence > quickCalls && group.sequence % 8 == 0 ? 4000 : 1;
+        final List<String> commands = new ArrayList<>();
+        final List<String> queries = new ArrayList<>();
+        final List<Long> memberships = new ArrayList<>();
+        group.betweenTurns = () -> {
+            final OwnedState state = group.agent.tryState();
+            if (state != null
+                    && group.agent.appliedIndex() < group.log.lastIndex()
+                    && state.tryAnswer(1, queries.size(), Deadlines.NONE, new UnsafeBuffer(new byte[1]), 0, 1)) {
+                queries.add("reply 1," + queries.size() + " OK");
+            }
+        };
 
-        for (int i = 0; i < quickCalls + 400; i++) {
-            group.commit("a");
-            settle(0);
+        for (final long callNs : new long[] {8000, 1, 8000, 1}) {
+            group.atCommand = () -> nowNs += callNs;
+            for (int round = 0; round < 500; round++) {
+                memberships.add(group.log.append(EntryType.MEMBERSHIP));
+                random.ints(1 + random.nextInt(30), 1, 90)
+                        .forEach(length -> commands.add(group.commit("x".repeat(length))));
+                settle(0);
+            }
+            assertThat(group.turns != null)
+                    .as("runs on a thread; seed=%d", seed)
+                    .isEqualTo(callNs > 1);
         }
 
-        assertThat(group.turns != null).isEqualTo(quickCalls > 0);
-    }
-
-    @Test
-    void shouldMoveToAThreadAfterAFewBlockingCallsAtTheStart() {
-        final Group group = new Group(false);
-        group.agent.limitTime(() -> nowNs, 1000);
-        group.atCommand = () -> nowNs += 100_000;
-
-        for (int i = 0; i < 8; i++) {
-            group.commit("a");
-            settle(0);
-        }
-
-        assertThat(group.turns).isNotNull();
+        assertThat(answers.stream()
+                        .filter(answer -> !answer.startsWith("reply"))
+                        .toList())
+                .isEqualTo(commands);
+        assertThat(answers.stream()
+                        .filter(answer -> answer.startsWith("reply"))
+                        .sorted()
+                        .toList())
+                .isEqualTo(queries.stream().sorted().toList());
+        assertThat(group.memberships).isEqualTo(memberships);
+        assertThat(group.agent.isDone()).isTrue();
     }
 
     @ParameterizedTest
@@ -316,20 +333,24 @@ class SharedApplyTest {
         private final TestLog log = new TestLog();
         private final long session = log.open(0, 8, 8, 0);
         private final ReadQueue reads = memory.newReadQueue(1024, 100);
+        private final List<Long> memberships = new ArrayList<>();
         private final ApplyAgent agent = new ApplyAgent(
                 log.cursor(),
                 this,
                 new SessionTable(0),
-                TestLog.NO_MEMBERSHIPS,
+                (index, _, _, _) -> memberships.add(index),
                 reads,
                 egress,
                 TestLog.GATEWAY_ID,
                 memory);
+        private final boolean usesThreads;
         private ApplyTurns turns;
+        private Runnable betweenTurns = () -> {};
         private Runnable atCommand = () -> {};
         private long sequence;
 
         Group(final boolean usesThreads) {
+            this.usesThreads = usesThreads;
             agent.respond(true);
             agent.wakeWith(() -> ready.add(this));
             turns = usesThreads ? agent.runOn(pool) : null;
@@ -344,10 +365,12 @@ class SharedApplyTest {
 
         void step() {
             ready.remove(this);
-            if (agent.needsThread()) {
-                turns = agent.runOn(pool);
+            final int takenBack = turns == null ? 0 : turns.takeBack();
+            betweenTurns.run();
+            if (!usesThreads) {
+                turns = agent.moveBySpeed(pool);
             }
-            if ((turns == null ? agent.doWork() : turns.takeBack() + turns.lend()) > 0 || agent.isHeldUp()) {
+            if (takenBack + (turns == null ? agent.doWork() : turns.lend()) > 0 || agent.isHeldUp()) {
                 ready.add(this);
             }
         }

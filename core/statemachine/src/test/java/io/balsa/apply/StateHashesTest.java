@@ -15,6 +15,8 @@ import java.util.function.LongUnaryOperator;
 import org.agrona.DirectBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests which hashes a node takes, with a clock that only the test advances. */
 class StateHashesTest {
@@ -53,6 +55,22 @@ class StateHashesTest {
     void shouldStopSoonAfterAGrowingStateBecomesTooSlow() {
         assertThat(new Node(number -> number * MS).run(100_000)).endsWith(32L, 64L, 128L);
         assertThat(log.linesWith("expectedMs=64, state.compare.pause.ms=50;")).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldWarnOfTheFirstHashOnlyIfItPausesTheDutyCycle(final boolean isBackInCycle) {
+        final Node node = new Node(number -> 1_000);
+        final List<Long> warnings = new ArrayList<>();
+        node.hashes.beforeFirstStateHash(() -> warnings.add(node.number));
+        node.hashes.runInCycle(false);
+        node.hashes.runInCycle(isBackInCycle);
+
+        node.run(2);
+        node.hashes.runInCycle(true);
+        node.run(4);
+
+        assertThat(warnings).isEqualTo(isBackInCycle ? List.of(1L) : List.of());
     }
 
     @Test

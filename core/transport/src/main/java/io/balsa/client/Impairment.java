@@ -65,6 +65,15 @@ public record Impairment(Cause cause, long durationMs) {
         public String advice() {
             return advice;
         }
+
+        /**
+         * Returns the description and the advice.
+         *
+         * @hidden only the command line uses it
+         */
+        public String explanation() {
+            return text + "; " + advice;
+        }
     }
 
     @Override

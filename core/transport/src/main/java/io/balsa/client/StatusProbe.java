@@ -247,9 +247,7 @@ public final class StatusProbe implements AutoCloseable {
         final Impairment.Cause[] causes = Impairment.Cause.values();
         return impairmentCode < 0
                 ? ""
-                : impairmentCode < causes.length
-                        ? causes[impairmentCode].text() + "; " + causes[impairmentCode].advice()
-                        : "cannot serve";
+                : impairmentCode < causes.length ? causes[impairmentCode].explanation() : "cannot serve";
     }
 
     /**

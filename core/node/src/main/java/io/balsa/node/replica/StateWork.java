@@ -51,7 +51,7 @@ final class StateWork implements Part {
         this.apply = apply;
         this.snapshots = snapshots;
         this.agenda = agenda;
-        this.slowPool = slowPool;
+        this.slowPool = pool == null ? slowPool : null;
         this.hasTimers = hasTimers;
         schedule = seat.schedule();
         stageTimes = seat.stageTimes();
@@ -90,8 +90,8 @@ final class StateWork implements Part {
         if (!agenda.isMarked(Topic.APPLY)) {
             return 0;
         }
-        if (slowPool != null && apply.needsThread()) {
-            turns = apply.runOn(slowPool);
+        if (slowPool != null) {
+            turns = apply.moveBySpeed(slowPool);
         }
         final int work = apply.sendLateAnswers() + (turns == null ? apply.doWork() : 0);
         if (apply.isHeldUp()) {

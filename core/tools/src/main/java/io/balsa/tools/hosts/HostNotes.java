@@ -31,8 +31,8 @@ record HostNotes(HostSurvey survey) {
         }
         survey.hosts().values().stream()
                 .filter(host -> host.replicas().stream().anyMatch(HostNotes::hasStalledDisk))
-                .forEach(host -> lines.add("host " + host.hostId() + ": " + Impairment.Cause.STALLED_DISK.text() + "; "
-                        + Impairment.Cause.STALLED_DISK.advice()));
+                .forEach(host ->
+                        lines.add("host " + host.hostId() + ": " + Impairment.Cause.STALLED_DISK.explanation()));
         survey.drainedHosts().stream()
                 .filter(survey.hosts()::containsKey)
                 .forEach(id -> lines.add(
