@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class SlownessTest {
     private static final long LIMIT_NS = 1000;
@@ -16,16 +18,26 @@ class SlownessTest {
     }
 
     @Test
-    void shouldNotTakeAFullBatchOfQuickCallsForASlowOne() {
-        IntStream.range(0, 1000).forEach(_ -> slowness.onBatch(17, 10 * LIMIT_NS, LIMIT_NS));
+    void shouldNeedOnlyOneVeryLongBatchOnceItHasBeenSlow() {
+        batchesUntilSlow(LIMIT_NS);
+        callsUntilQuick();
 
-        assertThat(slowness.isSlow()).isFalse();
+        assertThat(batchesUntilSlow(42 * LIMIT_NS)).isOne();
+    }
+
+    /** Both kinds of batches use up their time: one by its many calls, the other by one slow call among them. */
+    @ParameterizedTest
+    @CsvSource({"17, 1, false", "256, 10, false", "31, 16, true"})
+    void shouldJudgeALongBatchByTheTimeOfItsCalls(final int count, final int limits, final boolean isSlow) {
+        IntStream.range(0, 1000).forEach(_ -> slowness.onBatch(count, limits * LIMIT_NS, LIMIT_NS));
+
+        assertThat(slowness.isSlow()).isEqualTo(isSlow);
     }
 
     @Test
     void shouldNeedTwiceAsManyQuickCallsAfterEachSlowSpell() {
         for (final int expected : new int[] {2560, 5120, 10_240}) {
-            assertThat(batchesUntilSlow(LIMIT_NS)).isEqualTo(41);
+            assertThat(batchesUntilSlow(LIMIT_NS)).isEqualTo(43);
             assertThat(callsUntilQuick()).isEqualTo(expected);
         }
     }
@@ -37,13 +49,14 @@ class SlownessTest {
         assertThat(callsUntilQuick()).isEqualTo(2560);
     }
 
-    @Test
-    void shouldStaySlowWhileSomeCallsAre() {
+    @ParameterizedTest
+    @CsvSource({"100, 1, 8", "39, 1, 2", "70, 31, 16", "1, 40, 2", "2000, 1, 400"})
+    void shouldStaySlowWhileSomeCallsAre(final int quickCount, final int countInSlowBatch, final int limits) {
         batchesUntilSlow(LIMIT_NS);
 
         for (int i = 0; i < 10_000; i++) {
-            slowness.onBatch(100, LIMIT_NS / 2, LIMIT_NS);
-            slowness.onBatch(1, 8 * LIMIT_NS, LIMIT_NS);
+            slowness.onBatch(quickCount, LIMIT_NS / 2, LIMIT_NS);
+            slowness.onBatch(countInSlowBatch, limits * LIMIT_NS, LIMIT_NS);
             assertThat(slowness.isSlow()).isTrue();
         }
     }
@@ -51,7 +64,7 @@ class SlownessTest {
     @Test
     void shouldStillDecideAfterManySpells() {
         for (int i = 0; i < 40; i++) {
-            assertThat(batchesUntilSlow(LIMIT_NS)).isEqualTo(41);
+            assertThat(batchesUntilSlow(LIMIT_NS)).isEqualTo(43);
             slowness.onBatch(Integer.MAX_VALUE, 0, LIMIT_NS);
         }
     }
