@@ -4,7 +4,7 @@ package io.balsa.apply;
  * Decides whether a state machine is too slow for the duty cycle. Slow batches run up a debt, and quick calls pay it off.
  *
  * <p>Cold code and a busy machine look like a slow state machine, so the verdict ends when the debt is paid. But each new verdict starts
- * with twice the debt of the last. So a state machine that is slow in bursts delays the other groups only a few times.
+ * with a far higher debt than the last. So a state machine that is slow in bursts delays the other groups only a few times.
  *
  * <p>Threading: the owner of the state.
  */
@@ -17,6 +17,7 @@ final class Slowness {
 
     private static final int TOLERATED = 5 * PAUSE;
     private static final int FIRST_DEBT = 4 * TOLERATED;
+    private static final int GROWTH = 16;
     private static final int MOST_DEBT = 1 << 29;
 
     private int debt;
@@ -30,7 +31,7 @@ final class Slowness {
         final long owed = Math.max(0, debt + (usedNs < limitNs ? -count : costOfOverrun(count, usedNs, limitNs)));
         if (!isSlow && owed > TOLERATED) {
             isSlow = true;
-            ceiling = Math.clamp(2L * ceiling, FIRST_DEBT, MOST_DEBT);
+            ceiling = Math.clamp((long) GROWTH * ceiling, FIRST_DEBT, MOST_DEBT);
             debt = ceiling;
         } else {
             debt = (int) Math.min(owed, Math.max(ceiling, TOLERATED));

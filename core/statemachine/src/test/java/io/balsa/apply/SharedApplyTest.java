@@ -166,7 +166,7 @@ class SharedApplyTest {
 
         for (final long callNs : new long[] {8000, 1, 8000, 1}) {
             group.atCommand = () -> nowNs += callNs;
-            for (int round = 0; round < 500; round++) {
+            for (int round = 0; round < (callNs > 1 ? 20 : 3000); round++) {
                 memberships.add(group.log.append(EntryType.MEMBERSHIP));
                 random.ints(1 + random.nextInt(30), 1, 90)
                         .forEach(length -> commands.add(group.commit("x".repeat(length))));

@@ -35,8 +35,8 @@ class SlownessTest {
     }
 
     @Test
-    void shouldNeedTwiceAsManyQuickCallsAfterEachSlowSpell() {
-        for (final int expected : new int[] {2560, 5120, 10_240}) {
+    void shouldNeedFarMoreQuickCallsAfterEachSlowSpell() {
+        for (final int expected : new int[] {2560, 40_960, 655_360}) {
             assertThat(batchesUntilSlow(LIMIT_NS)).isEqualTo(43);
             assertThat(callsUntilQuick()).isEqualTo(expected);
         }
