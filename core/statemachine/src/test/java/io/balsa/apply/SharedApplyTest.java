@@ -15,6 +15,7 @@ import io.balsa.statemachine.ApplyException;
 import io.balsa.statemachine.CommittedCommand;
 import io.balsa.statemachine.ResponseWriter;
 import io.balsa.statemachine.StateMachine;
+import io.balsa.testing.Slow;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -146,6 +147,7 @@ class SharedApplyTest {
     }
 
     /** Entries wait in the ring, and queries in their queue, at the moment of each move. */
+    @Slow
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
     void shouldLoseNothingWhileItMovesToAThreadAndBack(final long seed) {
