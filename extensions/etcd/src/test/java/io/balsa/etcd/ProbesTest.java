@@ -184,7 +184,7 @@ final class ProbesTest {
                 "--check",
                 "--node-id=1",
                 "--cluster-id=" + clusterId,
-                "--members=1=one:1:2",
+                "--members=1=127.0.0.1:1:2",
                 "--set=etcd.port=3",
                 "--data-dir=" + folder.resolve("data")));
         ofNode.toProperties().forEach((key, value) -> words.add("--set=" + key + "=" + value));
