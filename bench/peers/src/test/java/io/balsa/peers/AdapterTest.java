@@ -97,7 +97,7 @@ final class AdapterTest {
 
         final PeerTrial trial = measure(store.name(), loads);
 
-        assertThat(trial.loads()).extracting(LoadFigures::failure).containsOnlyNulls();
+        assertThatAllWasAnswered(trial);
         assertThat(trial.loads()).allMatch(figures -> figures.nodeMicrosPerCommand() >= 0);
     }
 
@@ -108,7 +108,7 @@ final class AdapterTest {
         final PeerTrial trial = measure(name, List.of(CLOSED, PeerLoad.open(100, 16)));
 
         assertThat(trial.title()).endsWith("with a feed");
-        assertThat(trial.loads()).extracting(LoadFigures::failure).containsOnlyNulls();
+        assertThatAllWasAnswered(trial);
     }
 
     /** The groups of a process share pools of threads. If a full pool drops a task, its group never answers again. */
@@ -118,7 +118,7 @@ final class AdapterTest {
     void shouldAnswerEachCommandWhenAllGroupsAreBusy(final String name) throws Exception {
         final PeerTrial trial = run(name, List.of(PeerLoad.closed(1_024, 256), PeerLoad.closed(512, 256)));
 
-        assertThat(trial.loads()).extracting(LoadFigures::failure).containsOnlyNulls();
+        assertThatAllWasAnswered(trial);
     }
 
     /** A trial fails if the accounts do not show exactly the answered transfers of all client processes. */
@@ -155,13 +155,20 @@ final class AdapterTest {
         final PeerTrial trial = run(name + "+4", loads);
 
         assertThat(trial.title()).isEqualTo("state of 4 MB");
-        assertThat(trial.loads()).allSatisfy(figures -> {
-            assertThat(figures.failure()).isNull();
-            assertThat(figures.facts().values()).isNotEmpty().allMatch(value -> value > 0);
-        });
+        assertThatAllWasAnswered(trial);
+        assertThat(trial.loads())
+                .allSatisfy(figures ->
+                        assertThat(figures.facts().values()).isNotEmpty().allMatch(value -> value > 0));
         assertThat(trial.loads().subList(3, loads.size()))
                 .extracting(LoadFigures::latency)
                 .doesNotContainNull();
+    }
+
+    /** Whether a load reaches its rate depends on the machine. It reports a missed rate only if no command has failed or is unanswered. */
+    private static void assertThatAllWasAnswered(final PeerTrial trial) {
+        assertThat(trial.loads())
+                .extracting(LoadFigures::failure)
+                .allMatch(failure -> failure == null || failure.startsWith("rate missed"));
     }
 
     private static List<PeerSystem> systems() {
