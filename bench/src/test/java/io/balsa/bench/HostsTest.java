@@ -106,6 +106,7 @@ class HostsTest {
             final Path target = Files.createDirectories(home.resolve("bench/peers/aeron/target"));
             Files.createFile(target.resolveSibling("pom.xml"));
             Files.copy(aeron, target.resolve("classpath.txt"));
+            Files.createFile(Files.createDirectories(home.resolve(".mvn/modules")).resolve("pom.xml"));
         }
         start(
                 "",
