@@ -43,6 +43,7 @@ class FullCheckTest {
                 "extensions/ranges/upgrade/OldStore",
                 "extensions/etcd/etcd/PortFuzz",
                 "compare/compare/PlainJmh",
+                "compare/compare/Verdict",
                 "bench/bench/PlantedSetting",
                 "bench/bench/PlantedSlowdowns",
                 "bench/peers/peers/Adapter",
