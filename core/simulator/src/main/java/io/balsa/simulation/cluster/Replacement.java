@@ -44,6 +44,12 @@ final class Replacement {
 
     /** Continues until the node is a member again. */
     void proceed() {
+        // A cluster that has not begun cannot remove a member.
+        if (machine.isAwaitedToBegin()) {
+            machine.startEmpty();
+            machine.onReplaced();
+            return;
+        }
         final SteppedNode leading = settledLeader();
         if (leading != null && (answer.isDone() || leading != askedLeader)) {
             final boolean isDone = answer.isDone() && !answer.isCompletedExceptionally();

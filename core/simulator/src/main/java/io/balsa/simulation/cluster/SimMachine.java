@@ -323,16 +323,17 @@ public final class SimMachine implements RegisterMachine.Listener {
         }
     }
 
-    /** The disk is lost, and the operator replaces the node. A cluster that has not begun cannot remove it, and waits for its empty disk. */
+    /** The disk is lost, and the operator replaces the node. */
     public void replace() {
-        if (replacement == null
+        retire();
+        renew();
+    }
+
+    /** Returns whether this machine is off, and all others show that their cluster has not begun. They wait for this node then. */
+    boolean isAwaitedToBegin() {
+        return isRetired
                 && cluster.checkers().committed().lastIndex() == 0
-                && cluster.machines().stream().allMatch(any -> any == this || any.awaitsFirstTerm())) {
-            restartWith(new SimDisk());
-        } else {
-            retire();
-            renew();
-        }
+                && cluster.machines().stream().allMatch(any -> any == this || any.awaitsFirstTerm());
     }
 
     private boolean awaitsFirstTerm() {

@@ -83,7 +83,8 @@ class SimulationTest {
         "148750742, reuse, 4",
         "102870440, placement, 4",
         "8037, placement, 6",
-        "69750952, minority, 3"
+        "69750952, minority, 3",
+        "30, disk, 3"
     })
     void shouldFindNoViolationWithSeedsThatOnceShowedABug(final long seed, final String plan, final int nodeCount) {
         assertThat(check(RunSpec.of(seed, FaultPlan.of(plan), nodeCount)).committedIndex())
