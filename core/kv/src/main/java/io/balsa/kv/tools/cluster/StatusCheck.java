@@ -31,10 +31,9 @@ final class StatusCheck {
     /** @throws ClusterException if the nodes have a problem */
     static void checkNodes(final ClusterSurvey survey, final ClusterMembers members) {
         final List<String> problems = new ArrayList<>(survey.notesOnMissingAddresses());
-        survey.nodes().stream()
+        known(survey)
                 .filter(node -> node.report() == null)
-                .forEach(node -> problems.add(
-                        (node.nodeId() == 0 ? node.address() : "node " + node.nodeId()) + " does not answer"));
+                .forEach(node -> problems.add("node " + node.nodeId() + " does not answer"));
         final StatusReport leader = survey.reports().stream()
                 .filter(report -> report.role() == NodeRole.LEADER)
                 .max(Comparator.comparingLong(StatusReport::term))
@@ -52,6 +51,11 @@ final class StatusCheck {
                 report -> report.stateDifference().members() > 0));
         requireNone(problems);
         requireNone(commitProblems(members));
+    }
+
+    /** Leaves out each silent address that belongs to no member. A client's settings may still have it after a move or a removal. */
+    private static Stream<ClusterSurvey.Node> known(final ClusterSurvey survey) {
+        return survey.nodes().stream().filter(node -> node.nodeId() != 0);
     }
 
     private static boolean follows(final StatusReport report, final StatusReport leader) {
@@ -75,7 +79,7 @@ final class StatusCheck {
                 .max()
                 .orElseThrow();
         while (true) {
-            final List<String> late = survey.nodes().stream()
+            final List<String> late = known(survey)
                     .filter(node -> node.report() == null || node.report().appliedIndex() < index)
                     .map(node -> "node " + node.nodeId() + " has not applied entry " + index + " in time")
                     .toList();

@@ -51,6 +51,18 @@ class StatusCheckTest {
         }
     }
 
+    @Test
+    void shouldCountASilentAddressOnlyIfAMemberHasIt() {
+        try (InProcessNodes nodes = new InProcessNodes(folder, 11, 3)) {
+            final String at = InProcessNodes.onFreePorts(1).get(0).clientAddress() + "," + nodes.clientAddresses();
+            Spin.until(() -> cluster(at, "status --check").startsWith("0 "));
+
+            nodes.node(3).close();
+
+            assertUnhealthy(at, "status", "node 3 does not answer");
+        }
+    }
+
     @Thorough
     @Test
     void shouldFailWhenAllNodesAnswerButOneIsCutOffOrMissing() {
