@@ -2,6 +2,8 @@ package io.balsa.tools.setup;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.client.ClientConfig;
 import io.balsa.client.FreePorts;
@@ -76,6 +78,21 @@ class SetupCommandTest {
         return contents;
     }
 
+    /** No machine has the address 192.0.2.1. */
+    @Test
+    void shouldFailTheCheckOfAFolderOnAnotherMachine() throws IOException {
+        assertThat(run("a", "--admin anna 192.0.2.1")).startsWith("0 ");
+        final Properties ofNode = settings("a/node-1/node.properties");
+        ofNode.setProperty("data.dir", place.resolve("data").toString());
+
+        assertThatThrownBy(() -> ServerOptions.checkMachine(NodeConfig.fromProperties(ofNode)))
+                .hasMessageContaining("not an address of this machine: node=1, address=192.0.2.1");
+
+        ofNode.setProperty("bind", "0.0.0.0");
+        assertThatCode(() -> ServerOptions.checkMachine(NodeConfig.fromProperties(ofNode)))
+                .doesNotThrowAnyException();
+    }
+
     @Slow
     @Test
     void shouldWriteFoldersThatWorkWhereverTheyAreMoved() throws IOException {
@@ -87,7 +104,7 @@ class SetupCommandTest {
         final Properties ofNode = settings("machine/node.properties");
         ofNode.setProperty("data.dir", place.resolve("data").toString());
         final NodeConfig config = NodeConfig.fromProperties(ofNode);
-        ServerOptions.checkFiles(config);
+        ServerOptions.checkMachine(config);
 
         final RaftNode node = RaftNode.launch(config, new KvStateMachine());
         try (node;

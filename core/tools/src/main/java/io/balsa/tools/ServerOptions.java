@@ -9,6 +9,8 @@ import io.balsa.node.SettingsFile;
 import io.balsa.node.host.CopyGuard;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -54,7 +56,7 @@ public final class ServerOptions {
     @Option(
             names = "--check",
             description =
-                    "Check the settings, certificates and directories, and exit. Writes nothing, and opens no port.")
+                    "Check the settings, address, certificates and directories, and exit. Writes nothing, and opens no port.")
     private boolean isCheck;
 
     /** Returns whether the program must only check its settings. */
@@ -112,8 +114,9 @@ public final class ServerOptions {
         }
     }
 
-    /** @throws IllegalArgumentException when the certificate or a directory is not usable */
-    public static void checkFiles(final NodeConfig node) {
+    /** @throws IllegalArgumentException when the node cannot use its address, its certificate or a directory on this machine */
+    public static void checkMachine(final NodeConfig node) {
+        checkAddress(node);
         final String flaw = node.tls().flaw(node.clusterId(), node.nodeId());
         if (flaw != null) {
             throw new IllegalArgumentException("tls.certificate is not usable: " + flaw);
@@ -123,7 +126,7 @@ public final class ServerOptions {
         while (!Files.exists(existing) && existing.getParent() != null) {
             existing = existing.getParent();
         }
-        checkWritable("data.dir", existing);
+        checkWritable("data.dir=" + node.dataDirectory(), existing);
         checkWritable("archive.dir", node.archiveDirectory());
         try {
             CopyGuard.check(new FileDisk(), node);
@@ -132,11 +135,26 @@ public final class ServerOptions {
         }
     }
 
+    /** The socket does not listen, and takes none of the node's ports. */
+    private static void checkAddress(final NodeConfig node) {
+        final InetAddress address = ListenAddress.of(node);
+        try (Socket socket = new Socket()) {
+            socket.bind(new InetSocketAddress(address, 0));
+        } catch (final IOException e) {
+            throw new IllegalArgumentException(
+                    "not an address of this machine: node=" + node.nodeId() + ", address=" + address.getHostAddress()
+                            + ", reason=" + e.getMessage() + "; these may be the settings of another machine."
+                            + " If the address is mistyped, correct members on every node."
+                            + " If the node has moved here, set advertise. Behind address translation, set bind",
+                    e);
+        }
+    }
+
     private static void checkWritable(final String key, final @Nullable Path directory) {
         if (directory != null && !(Files.isDirectory(directory) && Files.isWritable(directory))) {
             throw new IllegalArgumentException("not a writable directory: setting=" + key + ", path=" + directory
                     + ", user=" + System.getProperty("user.name")
-                    + "; create it, or run the check as the user of the node");
+                    + "; create the directory of that setting for this user, or run the check as the user of the node");
         }
     }
 

@@ -99,7 +99,7 @@ class CommandLineTest {
 
         assertThat(errors.toString())
                 .contains("no cluster here: dir=" + folder)
-                .contains("start one with: cluster start");
+                .contains("start one with: cluster start", "systemctl");
         assertThat(exitCode).isEqualTo(1);
     }
 

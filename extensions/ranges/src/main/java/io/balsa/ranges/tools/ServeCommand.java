@@ -34,7 +34,7 @@ final class ServeCommand implements Callable<Integer> {
         final RangeSettings settings = RangeSettings.takeFrom(properties);
         final NodeConfig config = HostSettings.adapt(ServerOptions.configOf(properties, NodeConfig::fromProperties));
         if (options.isCheck()) {
-            ServerOptions.checkFiles(config);
+            ServerOptions.checkMachine(config);
             SharedDatabase.checkLibrary();
             spec.commandLine().getOut().println(ServerOptions.validLine(config));
             return CommandLine.ExitCode.OK;

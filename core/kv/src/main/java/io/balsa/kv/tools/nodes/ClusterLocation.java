@@ -41,7 +41,8 @@ public final class ClusterLocation {
                     "permission denied: dir=" + place + "; run this command as the user who started the cluster");
         }
         return new ClusterException("no cluster here: dir=" + place
-                + "; start one with: cluster start, or name a running one with --dir or --at");
+                + "; start one with: cluster start, or name a running one with --dir or --at."
+                + " To stop or restart an installed node, use systemctl");
     }
 
     public static Path folder(final @Nullable Path given) {

@@ -75,7 +75,7 @@ public final class ServerProgram implements Callable<Integer> {
     }
 
     private static void check(final NodeConfig node) {
-        ServerOptions.checkFiles(node);
+        ServerOptions.checkMachine(node);
         try {
             DataDirectory.check(
                     new FileDisk(),
