@@ -106,7 +106,8 @@ class HostsTest {
             final Path target = Files.createDirectories(home.resolve("bench/peers/aeron/target"));
             Files.createFile(target.resolveSibling("pom.xml"));
             Files.copy(aeron, target.resolve("classpath.txt"));
-            Files.createFile(Files.createDirectories(home.resolve(".mvn/modules")).resolve("pom.xml"));
+            Files.createFile(
+                    Files.createDirectories(home.resolve(".mvn/modules")).resolve("pom.xml"));
         }
         start(
                 "",
