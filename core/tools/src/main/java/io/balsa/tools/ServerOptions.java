@@ -3,14 +3,13 @@ package io.balsa.tools;
 import io.balsa.disk.FileDisk;
 import io.balsa.disk.StorageException;
 import io.balsa.log.directory.DataDirectory;
+import io.balsa.network.tcp.TcpTransport;
 import io.balsa.node.ListenAddress;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.SettingsFile;
 import io.balsa.node.host.CopyGuard;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -56,7 +55,7 @@ public final class ServerOptions {
     @Option(
             names = "--check",
             description =
-                    "Check the settings, address, certificates and directories, and exit. Writes nothing, and opens no port.")
+                    "Check the settings, address, certificates and directories, and exit. Writes nothing, and opens none of the node's ports.")
     private boolean isCheck;
 
     /** Returns whether the program must only check its settings. */
@@ -135,18 +134,13 @@ public final class ServerOptions {
         }
     }
 
-    /** The socket does not listen, and takes none of the node's ports. */
     private static void checkAddress(final NodeConfig node) {
         final InetAddress address = ListenAddress.of(node);
-        try (Socket socket = new Socket()) {
-            socket.bind(new InetSocketAddress(address, 0));
-        } catch (final IOException e) {
-            throw new IllegalArgumentException(
-                    "not an address of this machine: node=" + node.nodeId() + ", address=" + address.getHostAddress()
-                            + ", reason=" + e.getMessage() + "; these may be the settings of another machine."
-                            + " If the address is mistyped, correct members on every node."
-                            + " If the node has moved here, set advertise. Behind address translation, set bind",
-                    e);
+        if (!TcpTransport.canListenOn(address)) {
+            throw new IllegalArgumentException("not an address of this machine: node=" + node.nodeId() + ", address="
+                    + address.getHostAddress() + "; these may be the settings of another machine."
+                    + " If the address is mistyped, correct members on every node."
+                    + " If the node has moved here, set advertise. Behind address translation, set bind");
         }
     }
 

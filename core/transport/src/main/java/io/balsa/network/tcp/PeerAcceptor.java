@@ -111,7 +111,7 @@ final class PeerAcceptor implements Consumer<SelectionKey> {
      * Returns whether an address belongs to this machine. The exception from bind does not show this. Its type is
      * the same for a foreign address and for a port that is in use, and its text depends on the system's language.
      */
-    private static boolean hasAddress(final SelectorProvider provider, final InetAddress address) {
+    static boolean hasAddress(final SelectorProvider provider, final InetAddress address) {
         try (ServerSocketChannel anyPort = provider.openServerSocketChannel()) {
             anyPort.bind(new InetSocketAddress(address, 0));
             return true;

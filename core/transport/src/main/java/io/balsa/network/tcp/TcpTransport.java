@@ -10,9 +10,11 @@ import io.balsa.network.ProtocolVersions;
 import io.balsa.network.Transport;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.Selector;
+import java.nio.channels.spi.SelectorProvider;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -110,6 +112,11 @@ public final class TcpTransport implements Transport {
         addWaiting();
         final HelloJudge judge = new HelloJudge(handshake, linkById, handler, counters);
         acceptor = new PeerAcceptor(selector, bindAddress, judge, settings, counters);
+    }
+
+    /** Returns whether this machine can listen on an address. It tries that on a free port, which it closes at once. */
+    public static boolean canListenOn(final InetAddress address) {
+        return PeerAcceptor.hasAddress(SelectorProvider.provider(), address);
     }
 
     /** Returns the address on which the transport listens. */
