@@ -118,7 +118,7 @@ final class AdapterTest {
     void shouldAnswerEachCommandWhenAllGroupsAreBusy(final String name) throws Exception {
         final PeerTrial trial = run(name, List.of(PeerLoad.closed(1_024, 256), PeerLoad.closed(512, 256)));
 
-        assertThatAllWasAnswered(trial);
+        assertThat(trial.loads()).extracting(LoadFigures::failure).containsOnlyNulls();
     }
 
     /** A trial fails if the accounts do not show exactly the answered transfers of all client processes. */
