@@ -1,5 +1,6 @@
 package io.balsa.node;
 
+import io.balsa.disk.FileDisk;
 import io.balsa.disk.WholeFile;
 import io.balsa.monitoring.Logs;
 import java.io.IOException;
@@ -101,6 +102,10 @@ public final class SettingsFile {
      * @hidden only the commands use it
      */
     public static String text(final Path file) throws IOException {
+        if (new FileDisk().isDirectory(file)) {
+            throw new IllegalArgumentException(
+                    "expected a file, found a folder: path=" + file + "; name the file of settings in it");
+        }
         final String text = new String(WholeFile.read(file), StandardCharsets.UTF_8);
         // The decoder replaces malformed bytes. UTF-16 without a byte order mark is well-formed, but has zeroes.
         final Matcher damage = Pattern.compile("[\\uFFFD\\x00]").matcher(text);

@@ -39,6 +39,13 @@ class SettingsFileTest {
     }
 
     @Test
+    void shouldAskForTheFileIfItGetsAFolder() {
+        assertThatThrownBy(() -> SettingsFile.read(folder))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContaining("found a folder: path=" + folder);
+    }
+
+    @Test
     void shouldPutItsOwnFolderAtTheStartOfAValue() throws IOException {
         assertThat(SettingsFile.read(file("a=${config.dir}/node.pem\nb=node.pem\nc=/${config.dir}", UTF_8)))
                 .isEqualTo(Map.of("a", folder + "/node.pem", "b", "node.pem", "c", "/${config.dir}"));
