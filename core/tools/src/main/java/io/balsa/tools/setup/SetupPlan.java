@@ -130,7 +130,23 @@ record SetupPlan(Store store, Map<String, String> shared, NavigableMap<Integer, 
             named.add(Member.parse(nodeId + "=" + address));
             lastId = Math.max(lastId, nodeId);
         }
+        final Collection<Member> all = with(named).machines.values();
+        named.forEach(machine -> checkReachable(machine.host(), all));
         return named;
+    }
+
+    /** Resolves no name, because the command may run outside the cluster's network. */
+    private static void checkReachable(final String host, final Collection<Member> all) {
+        if (literal(host).filter(InetAddress::isAnyLocalAddress).isPresent()
+                || (isLoopback(host) && !all.stream().map(Member::host).allMatch(SetupPlan::isLoopback))) {
+            throw new IllegalArgumentException(
+                    "other machines cannot reach this address: " + host
+                            + "; name each machine as the others reach it. To listen on another address, add --set bind=ADDRESS");
+        }
+    }
+
+    private static boolean isLoopback(final String host) {
+        return literal(host).map(InetAddress::isLoopbackAddress).orElse("localhost".equalsIgnoreCase(host));
     }
 
     private Optional<Integer> idAt(final String address) {
@@ -202,12 +218,23 @@ record SetupPlan(Store store, Map<String, String> shared, NavigableMap<Integer, 
 
     /** Returns how a certificate names a host. It cannot name every host, for example none with an underscore. */
     static Optional<String> hostName(final String host) {
-        final String bare = host.replaceAll("^\\[|(%.*)?]$|\\.$", "");
+        return literal(host)
+                .map(address -> "ip:" + address.getHostAddress())
+                .or(() -> Optional.of(bare(host))
+                        .filter(DNS_NAME.asMatchPredicate())
+                        .map("dns:"::concat));
+    }
+
+    private static Optional<InetAddress> literal(final String host) {
         try {
-            return Optional.of("ip:" + InetAddress.ofLiteral(bare).getHostAddress());
+            return Optional.of(InetAddress.ofLiteral(bare(host)));
         } catch (final IllegalArgumentException noAddress) {
-            return DNS_NAME.matcher(bare).matches() ? Optional.of("dns:" + bare) : Optional.empty();
+            return Optional.empty();
         }
+    }
+
+    private static String bare(final String host) {
+        return host.replaceAll("^\\[|(%.*)?]$|\\.$", "");
     }
 
     static void checkUser(final String name) {

@@ -46,12 +46,24 @@ class SetupPlanTest {
         "4=a 4=b, named twice",
         "a:7400, not a machine",
         "fd00::4, brackets",
-        "a/b, not a host"
+        "a/b, not a host",
+        "0.0.0.0, cannot reach",
+        "[::], cannot reach",
+        "127.0.0.1, cannot reach",
+        "10.0.0.4 localhost, cannot reach"
     })
     void shouldRefuseAWrongListOfMachines(final String addresses, final String message) {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> plan.resolve(List.of(addresses.split(" "))))
                 .withMessageContaining(message);
+    }
+
+    @Test
+    void shouldLetAClusterBeginOnLoopbackAndMoveAway() {
+        final SetupPlan local = SetupPlan.first(
+                Store.KEY_VALUE, 7, List.of("127.0.0.1", "localhost:7500:7501", "[::1]"), List.of("anna"), Map.of());
+
+        assertThat(local.resolve(List.of("1=10.0.0.1"))).containsExactly(Member.parse("1=10.0.0.1:7400:7401"));
     }
 
     @Test
