@@ -125,8 +125,16 @@ public final class ServerOptions {
         while (!Files.exists(existing) && existing.getParent() != null) {
             existing = existing.getParent();
         }
-        checkWritable("data.dir=" + node.dataDirectory(), existing);
-        checkWritable("archive.dir", node.archiveDirectory());
+        checkWritable("data.dir", node.dataDirectory(), existing);
+        DataAccess.firstRefused(node.dataDirectory()).ifPresent(path -> {
+            throw new IllegalArgumentException("no access to a part of data.dir: path=" + path + ", user="
+                    + System.getProperty("user.name")
+                    + "; give all files of the node to its user (chown -R), or run the check as that user");
+        });
+        final Path archive = node.archiveDirectory();
+        if (archive != null) {
+            checkWritable("archive.dir", archive, archive);
+        }
         try {
             CopyGuard.check(new FileDisk(), node);
         } catch (final StorageException e) {
@@ -144,9 +152,9 @@ public final class ServerOptions {
         }
     }
 
-    private static void checkWritable(final String key, final @Nullable Path directory) {
-        if (directory != null && !(Files.isDirectory(directory) && Files.isWritable(directory))) {
-            throw new IllegalArgumentException("not a writable directory: setting=" + key + ", path=" + directory
+    private static void checkWritable(final String key, final Path value, final Path directory) {
+        if (!(Files.isDirectory(directory) && Files.isWritable(directory))) {
+            throw new IllegalArgumentException("not a writable directory: path=" + directory + ", " + key + "=" + value
                     + ", user=" + System.getProperty("user.name")
                     + "; create the directory of that setting for this user, or run the check as the user of the node");
         }
