@@ -230,7 +230,7 @@ final class GroupOperator {
                 .max(Comparator.comparingLong(replica -> replica.view().appliedIndex()))
                 .ifPresent(newest -> group.replicas().stream()
                         .filter(replica -> replica.isVacant()
-                                && replica.wasEverRemoved()
+                                && replica.mayNeedJoin()
                                 && newest.raft().membership().contains(replica.hostId()))
                         .forEach(replica -> replica.join(newest.group().firstMembers())));
     }

@@ -251,8 +251,9 @@ final class SimReplica {
         forget();
     }
 
-    boolean wasEverRemoved() {
-        return wasEverRemoved;
+    /** A repair can lose the records after a tombstone, such as one that placement has left before a later move. */
+    boolean mayNeedJoin() {
+        return wasEverRemoved || (wasEverDiscarded && wasEverDestroyed);
     }
 
     boolean wasEverDropped() {
