@@ -30,7 +30,7 @@ final class CalmOperator {
     /** Makes each request in turn. With a single node, it requests no other leader and removes no voter. */
     void run() {
         if (leading().raft().membership().isJoint()) {
-            succeed("to leave a joint membership", node -> change(node, MembershipChange.leaveJoint()));
+            leaveJoint();
         }
         final SteppedNode leading = leading();
         final int leaderId = leading.raft().leaderId();
@@ -55,6 +55,15 @@ final class CalmOperator {
             cluster.settings().builds().upgrade(machine.nodeId());
             machine.restart(STEP_NS);
         }
+    }
+
+    /** The leader may have left it meanwhile, by itself or for an earlier request. */
+    void leaveJoint() {
+        succeed(
+                "to leave a joint membership",
+                leader -> leader.raft().membership().isJoint()
+                        ? change(leader, MembershipChange.leaveJoint())
+                        : CompletableFuture.completedFuture(null));
     }
 
     private CompletableFuture<?> change(final SteppedNode node, final MembershipChange change) {

@@ -75,9 +75,7 @@ public final class WitnessOperator {
         await(() -> cluster.requests().unansweredBy(operator.leading()) == null, "a request never ends");
         final Membership members = operator.leading().raft().membership();
         if (members.isJoint() && !members.autoLeave()) {
-            operator.succeed(
-                    "to leave a joint membership",
-                    node -> cluster.requests().change(node, MembershipChange.leaveJoint()));
+            operator.leaveJoint();
         }
         for (final SimMachine machine : cluster.machines()) {
             operator.succeed("for node " + machine.nodeId(), node -> add(node, machine.nodeId()));

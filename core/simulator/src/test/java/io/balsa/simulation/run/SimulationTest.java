@@ -84,7 +84,9 @@ class SimulationTest {
         "102870440, placement, 4",
         "8037, placement, 6",
         "69750952, minority, 3",
-        "30, disk, 3"
+        "30, disk, 3",
+        "93800520, witness, 3",
+        "93800524, placement, 5"
     })
     void shouldFindNoViolationWithSeedsThatOnceShowedABug(final long seed, final String plan, final int nodeCount) {
         assertThat(check(RunSpec.of(seed, FaultPlan.of(plan), nodeCount)).committedIndex())
