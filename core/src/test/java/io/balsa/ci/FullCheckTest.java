@@ -38,6 +38,7 @@ class FullCheckTest {
         for (final String test : List.of(
                 "core/consensus/consensus/Vote",
                 "core/node/Node",
+                "core/simulator/simulation/Seeds",
                 "core/upgrade/OldBuilds",
                 "core/upgrade/OldHosts",
                 "extensions/ranges/upgrade/OldStore",
