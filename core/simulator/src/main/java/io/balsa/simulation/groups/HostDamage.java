@@ -61,7 +61,7 @@ public final class HostDamage {
         if (!hasStruck(machine) || !(complaint instanceof StorageException)) {
             return false;
         }
-        if (advice.contains(PathText.command("log repair"))) {
+        if (advisesRepair(complaint)) {
             machine.cutPower(Survival.ALL, 0);
             repair(HostLayout.read(machine.disk(), SimSettings.directoryOf(machine.nodeId())));
             cluster.effects().on(Effect.SHARED_LOG_REPAIRED);
@@ -71,6 +71,10 @@ public final class HostDamage {
             return false;
         }
         return true;
+    }
+
+    static boolean advisesRepair(final Throwable complaint) {
+        return String.valueOf(complaint.getMessage()).contains(PathText.command("log repair"));
     }
 
     private static void repair(final HostLayout layout) {

@@ -68,6 +68,9 @@ final class HostLoss {
         final boolean isMended = damage.mend(machine, complaint);
         if (isMended) {
             groups.all().forEach(group -> group.on(machine.nodeId()).onDestroyed());
+            if (HostDamage.advisesRepair(complaint)) {
+                groups.all().forEach(group -> group.on(machine.nodeId()).onRepaired());
+            }
         }
         return isMended;
     }

@@ -51,6 +51,7 @@ final class SimReplica {
     private boolean wasEverRemoved;
     private boolean wasEverDestroyed;
     private boolean wasEverDiscarded;
+    private boolean wasRepairedAfterDiscard;
     private boolean isDissolved;
 
     // What the disk has, as last seen.
@@ -252,8 +253,12 @@ final class SimReplica {
     }
 
     /** A repair can lose the records after a tombstone, such as one that placement has left before a later move. */
+    void onRepaired() {
+        wasRepairedAfterDiscard |= wasEverDiscarded;
+    }
+
     boolean mayNeedJoin() {
-        return wasEverRemoved || (wasEverDiscarded && wasEverDestroyed);
+        return wasEverRemoved || wasRepairedAfterDiscard;
     }
 
     boolean wasEverDropped() {
