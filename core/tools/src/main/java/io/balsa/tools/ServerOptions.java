@@ -154,7 +154,8 @@ public final class ServerOptions {
 
     private static void checkWritable(final String key, final Path value, final Path directory) {
         if (!(Files.isDirectory(directory) && Files.isWritable(directory))) {
-            throw new IllegalArgumentException("not a writable directory: path=" + directory + ", " + key + "=" + value
+            throw new IllegalArgumentException("not a writable directory: " + key + "=" + value
+                    + (value.toAbsolutePath().equals(directory.toAbsolutePath()) ? "" : ", parent=" + directory)
                     + ", user=" + System.getProperty("user.name")
                     + "; create the directory of that setting for this user, or run the check as the user of the node");
         }

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Root may access everything, so these tests decide the rights themselves. */
@@ -22,6 +23,17 @@ class DataAccessTest {
 
         assertThat(DataAccess.firstRefused(data, path -> !path.equals(closed))).contains(closed);
         assertThat(DataAccess.firstRefused(data)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"hard-state, true", "peers, true", "log/1.log, true", "snapshots/7/data, false", "notes.txt, false"})
+    void shouldFindAFileOnlyIfTheNodeWritesIt(final String name, final boolean isWritten) throws IOException {
+        final Path file = data.resolve(name);
+        Files.createDirectories(file.getParent());
+        Files.createFile(file);
+
+        assertThat(DataAccess.firstRefused(data, path -> !path.equals(file)).isPresent())
+                .isEqualTo(isWritten);
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.balsa.tools.setup;
 
+import io.balsa.network.OwnHost;
 import io.balsa.node.Member;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.SettingsFile;
@@ -146,7 +147,7 @@ record SetupPlan(Store store, Map<String, String> shared, NavigableMap<Integer, 
     }
 
     private static boolean isLoopback(final String host) {
-        return literal(host).map(InetAddress::isLoopbackAddress).orElse("localhost".equalsIgnoreCase(host));
+        return OwnHost.isLoopbackEverywhere(bare(host), literal(host).orElseGet(InetAddress::getLoopbackAddress));
     }
 
     private Optional<Integer> idAt(final String address) {
