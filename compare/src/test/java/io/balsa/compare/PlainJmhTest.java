@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Plain JMH is the referee. It runs both commits of each {@link Layout} in fresh clones, as the project itself would. Versus must agree, or refuse
- * with the cause. {@code -Dbalsa.layouts=REGEX} selects layouts by name, and {@code -Dbalsa.half=1} or {@code 2} selects every second one.
+ * with the cause. {@code -Dbalsa.layouts=REGEX} selects layouts by name, and {@code -Dbalsa.third=1}, {@code 2} or {@code 3} selects every third one.
  */
 @Thorough
 @Timeout(900)
@@ -73,9 +73,9 @@ class PlainJmhTest {
 
     static List<Layout> layouts() {
         final List<Layout> all = Layout.all();
-        final int half = Integer.getInteger("balsa.half", 0);
+        final int third = Integer.getInteger("balsa.third", 0);
         return IntStream.range(0, all.size())
-                .filter(index -> half == 0 || half == 1 + index % 2)
+                .filter(index -> third == 0 || third == 1 + index % 3)
                 .mapToObj(all::get)
                 .filter(layout -> layout.name().matches(System.getProperty("balsa.layouts", ".*")))
                 .toList();

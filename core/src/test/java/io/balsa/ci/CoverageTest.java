@@ -168,17 +168,22 @@ class CoverageTest {
                 && !longRunsOf(test).isEmpty();
     }
 
-    /** At least two classes run at a time, and the build takes a few minutes. */
+    /** At least two classes run at a time, but a third of a class runs alone. The build takes a few minutes. */
     @Test
     void shouldFitTheRecordedSecondsOfEachStageIntoHalfAnHour() throws IOException {
         final Map<String, Double> seconds = new HashMap<>();
         for (final String row : Files.readAllLines(REAL.resolve(".ci/seconds"))) {
             final String[] columns = row.split(" ", -1);
             if (columns[0].equals("long")) {
-                longRunsOf(columns[2]).forEach(run -> seconds.merge(run, Double.parseDouble(columns[1]), Double::sum));
+                for (final String run : longRunsOf(columns[2])) {
+                    seconds.merge(
+                            run,
+                            Double.parseDouble(columns[1]) / (run.contains("-Dbalsa.third=") ? 3 : 2),
+                            Double::sum);
+                }
             }
         }
 
-        assertThat(seconds.values()).isNotEmpty().allMatch(sum -> sum / 2 < 25 * 60, "split the stage in .ci/full");
+        assertThat(seconds.values()).isNotEmpty().allMatch(sum -> sum < 25 * 60, "split the stage in .ci/full");
     }
 }

@@ -242,7 +242,12 @@ class FullCheckTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"long-layouts, 15.0", "long-layouts-1, 900.0", "long-layouts-2, 900.0"})
+    @CsvSource({
+        "long-layouts, 22.5",
+        "long-layouts-1 long-layouts-2, 900.0",
+        "long-layouts-2 long-layouts-3, 900.0",
+        "long-layouts-1 long-layouts-3, 900.0"
+    })
     void shouldRecordASplitClassOnlyAsAWhole(final String stages, final String seconds) throws Exception {
         final String test = "compare/src/test/java/io/balsa/compare/PlainJmhTest.java";
         checkout.write(".ci/seconds", "long 900.0 " + test);
