@@ -40,14 +40,14 @@ class CampaignTest {
     @Test
     void shouldFillThePagesOnlyIfAllPartsAreOfThisCommit() throws Exception {
         assertThat(checkout.succeed("scripts/campaign").callsOf("balsa.accept")).hasSize(1);
-        assertThat(checkout.succeed("scripts/campaign tls").callsOf("balsa.accept"))
+        assertThat(checkout.succeed("scripts/campaign feed").callsOf("balsa.accept"))
                 .hasSize(1);
         checkout.commit(1);
 
         final Outcome outcome = checkout.run("scripts/campaign verdict");
 
         assertThat(outcome.exitCode()).isOne();
-        assertThat(outcome.output()).contains("scripts/campaign cluster peers rocksdb");
+        assertThat(outcome.output()).contains("scripts/campaign cluster peers feed");
         assertThat(outcome.callsOf("balsa.accept")).isEmpty();
         checkout.succeed("git diff --exit-code results/campaign/README.md");
     }
