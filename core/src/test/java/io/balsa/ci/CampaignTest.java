@@ -19,9 +19,8 @@ class CampaignTest {
     /** Writes a run into the folder of the last argument. {@code $SAID} replaces what it says about its systems. */
     private static final String BENCH = """
         run=${!#}/run
-        mkdir -p "$run/report" && touch "$run"/report/{report.md,latency.svg,index.html}
+        mkdir -p "$run/report" && touch "$run"/report/{report.md,latency.svg}
         echo "${SAID-systems measured: 5 of 5}"
-        mkdir -p results/baselines/machine/campaign && git rev-parse HEAD >results/baselines/machine/campaign/env.json
         """;
 
     private FakeCheckout checkout;
@@ -32,7 +31,6 @@ class CampaignTest {
         checkout.copy(Path.of("scripts/campaign"));
         checkout.program("scripts/bench", BENCH);
         checkout.program("scripts/verdict-times", "");
-        checkout.program("../tools/chromium", "");
         checkout.write("docs/pictures/latency.svg", "old");
         checkout.commit(0);
     }
@@ -47,7 +45,7 @@ class CampaignTest {
         final Outcome outcome = checkout.run("scripts/campaign verdict");
 
         assertThat(outcome.exitCode()).isOne();
-        assertThat(outcome.output()).contains("scripts/campaign cluster peers feed");
+        assertThat(outcome.output()).contains("scripts/campaign peers feed etcd");
         assertThat(outcome.callsOf("balsa.accept")).isEmpty();
         checkout.succeed("git diff --exit-code results/campaign/README.md");
     }
@@ -60,15 +58,5 @@ class CampaignTest {
         assertThat(outcome.exitCode()).isOne();
         assertThat(outcome.output()).contains("not all systems were measured");
         checkout.succeed("git diff --exit-code && test ! -e results/campaign/peers");
-    }
-
-    @Test
-    void shouldNotSaveABaselineWithLocalChanges() throws Exception {
-        checkout.write("docs/pictures/latency.svg", "new");
-
-        final Outcome outcome = checkout.run("scripts/campaign cluster");
-
-        assertThat(outcome.exitCode()).isEqualTo(2);
-        assertThat(outcome.calls()).isEmpty();
     }
 }

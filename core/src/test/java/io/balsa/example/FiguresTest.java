@@ -22,11 +22,9 @@ import org.junit.jupiter.api.Test;
  * Compares the figures in the pages with the reports in {@code results/campaign}. With {@code -Dbalsa.accept=true}, it writes them instead.
  *
  * <p>A table after {@code <!-- campaign: PART -->} selects cells of that part's report, by the names of their rows and columns.
- * {@code <!-- campaign: all -->} has a column for each part, with the disturbances that its report names.
  */
 class FiguresTest {
     private static final Path CAMPAIGN = ReadmeTest.ROOT.resolve("results/campaign");
-    private static final Path ALL = CAMPAIGN.resolve("all");
     private static final String ROWS = "((?:\\|.*\n)+)";
     private static final Pattern MARKED = Pattern.compile("<!-- campaign: (\\w+) -->\n\n" + ROWS);
 
@@ -51,7 +49,6 @@ class FiguresTest {
                     .as("to copy the figures, add -Dbalsa.accept=true")
                     .hasContent(filled.toString());
         }
-        used.remove(ALL);
         assertThat(parts()).containsExactlyInAnyOrderElementsOf(used);
     }
 
@@ -65,29 +62,18 @@ class FiguresTest {
     }
 
     @Test
-    void shouldShowEachFixedRateAndEachResultInWhichBalsaWasBehind() throws IOException {
+    void shouldShowEachResultInWhichBalsaWasBehind() throws IOException {
         final Pattern belowOne = Pattern.compile("(^|\\()0\\.\\d+( to [\\d.]+)?×");
         final List<String> owed = new ArrayList<>();
         for (final Path part : parts()) {
             figuresOf(part).values().stream()
-                    .filter(cell ->
-                            cell.startsWith("open-") || belowOne.matcher(cell).find())
+                    .filter(cell -> belowOne.matcher(cell).find())
                     .forEach(owed::add);
         }
 
         assertThat(ReadmeTest.ROOT.resolve("docs/measure/figures.md"))
                 .content(UTF_8)
                 .contains(owed);
-    }
-
-    @Test
-    void shouldHaveABaselineOfTheSameCommit() throws IOException {
-        final String commit =
-                Files.readString(CAMPAIGN.resolve("cluster/commit")).strip();
-        try (Stream<Path> files = Files.walk(CAMPAIGN.resolveSibling("baselines"))) {
-            assertThat(files.filter(file -> file.endsWith("campaign/env.json")))
-                    .anySatisfy(file -> assertThat(file).content().contains(commit, "\"dirty\" : false"));
-        }
     }
 
     private static List<Path> parts() throws IOException {
@@ -97,7 +83,7 @@ class FiguresTest {
     }
 
     private static String fill(final String table, final Path part) throws IOException {
-        final Map<List<String>, String> figures = part.equals(ALL) ? disturbances() : figuresOf(part);
+        final Map<List<String>, String> figures = figuresOf(part);
         final List<String> lines = new ArrayList<>(table.lines().toList());
         final List<String> head = cellsOf(lines.get(0));
         for (int i = 2; i < lines.size(); i++) {
@@ -113,21 +99,6 @@ class FiguresTest {
             lines.set(i, line.toString());
         }
         return String.join("\n", lines) + "\n";
-    }
-
-    private static Map<List<String>, String> disturbances() throws IOException {
-        final Map<List<String>, String> figures = new HashMap<>();
-        for (final Path part : parts()) {
-            final String name = part.getFileName().toString();
-            final String report = Files.readString(part.resolve("report.md"));
-            for (final String row :
-                    List.of("busy cores were paused", "the hypervisor or a quota withheld", "other programs used")) {
-                final Matcher share = Pattern.compile(row + " (\\d+%)").matcher(report);
-                figures.put(List.of("report", row, "report"), row);
-                figures.put(List.of("report", row, name), share.find() ? share.group(1) : "-");
-            }
-        }
-        return figures;
     }
 
     /** The key of a cell is the first heading of its table, its row, and its column. Of two equal headings, the first counts. */

@@ -39,7 +39,7 @@ class ManualTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"start", "build", "operate", "reference"})
+    @ValueSource(strings = {"start", "build", "operate", "measure", "reference"})
     void shouldNeedNoInternalsOnAPageForUsers(final String folder) throws IOException {
         assertThat(ReadmeTest.pages())
                 .filteredOn(page -> page.startsWith(ROOT.resolve("docs").resolve(folder)))

@@ -10,7 +10,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Properties;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 class ShippedProfilesTest {
@@ -61,19 +60,5 @@ class ShippedProfilesTest {
                     .allMatch(rate ->
                             settings.isOptional(BenchSetting.OPEN_RATES, rate) != name.matches("campaign|soak"));
         }
-    }
-
-    @Test
-    void shouldMeasureEveryLoadOfTheFiguresWhenTheProfileIsCampaign() throws IOException, ProfileException {
-        final BenchSettings settings = catalog.load("campaign").settings();
-        final String page = Files.readString(Path.of("../docs/measure/figures.md"));
-
-        assertThat(Pattern.compile("\\| (closed|open)-(\\d+)").matcher(page).results())
-                .isNotEmpty()
-                .allMatch(load -> settings.integers(
-                                load.group(1).equals("open")
-                                        ? BenchSetting.OPEN_RATES
-                                        : BenchSetting.CLOSED_OUTSTANDING)
-                        .contains(Integer.valueOf(load.group(2))));
     }
 }

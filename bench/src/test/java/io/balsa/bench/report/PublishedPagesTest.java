@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.balsa.bench.peers.PeersDirectory;
 import io.balsa.bench.report.peers.PeersPage;
 import io.balsa.bench.result.RunDirectory;
+import io.balsa.bench.result.SampleRun;
 import io.balsa.testing.Slow;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -27,8 +28,7 @@ class PublishedPagesTest {
 
     static List<Path> published() throws IOException {
         try (Stream<Path> all = Files.list(CAMPAIGN)) {
-            return all.filter(one -> PeersDirectory.isPeers(one) || Files.exists(one.resolve("run.json")))
-                    .toList();
+            return all.filter(PeersDirectory::isPeers).toList();
         }
     }
 
@@ -39,8 +39,13 @@ class PublishedPagesTest {
     }
 
     @Test
-    void shouldNameALogThatIsMissingFromItsFolder() throws IOException {
-        final Path damaged = copy(CAMPAIGN.resolve("cluster"));
+    void shouldWriteThePageOfARunWithoutItsLogs(@TempDir final Path runs) throws Exception {
+        assertThat(page(copy(SampleRun.write(runs).path()))).content().contains("<table>", "no folder hlog");
+    }
+
+    @Test
+    void shouldNameALogThatIsMissingFromItsFolder(@TempDir final Path runs) throws Exception {
+        final Path damaged = copy(SampleRun.write(runs).path());
         Files.createDirectory(damaged.resolve("hlog"));
 
         assertThatThrownBy(() -> page(damaged)).hasMessageContaining("no such histogram log");
